@@ -17,7 +17,7 @@ from services.intake.handlers.desk import Desk, Partnership, Viewers
 from services.intake.handlers.documents import checking, uploads, wrong_files
 from services.intake.handlers.documents.checking import Checkers, Inspection
 from services.intake.handlers.documents.twins import on_file_access_changed
-from services.intake.handlers.doubted_children import list_offered_labels
+from services.intake.handlers.doubted_children import follow_handed_children, list_offered_labels
 from services.intake.handlers.requests.chronologies import on_chronology_read
 from services.intake.handlers.requests.recipients import on_request_emailed
 from services.intake.inspection.client import inspect
@@ -192,7 +192,8 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         )
 
     def note_register(event: Event, uow: UnitOfWork) -> None:
-        checked_texts.on_people_listed(event, uow)
+        with follow_handed_children(event.case, uow, desk):
+            checked_texts.on_people_listed(event, uow)
         if uow.count(Case, id=event.case, state=CaseState.OPEN):
             settle_differences(event.case, uow, desk)
 
@@ -219,7 +220,8 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "document.progress": projections.document_progress,
         "document.quarantined": partial(projections.tell_of_quarantine, desk=desk),
         **dict.fromkeys(
-            ("copies.closed", "copies.unasked", "papers.altered"), projections.tell_managers
+            ("copies.closed", "copies.unasked", "names.unpicked", "papers.altered"),
+            projections.tell_managers,
         ),
         "export.agreed": projections.tell_of_export,
         "keyring.away": projections.tell_administrators,

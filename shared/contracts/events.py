@@ -591,6 +591,8 @@ _event("papers.altered", "redaction", ("intake.facts",), papers=_count())
 _event("copies.closed", "redaction", ("intake.facts",), copies=_count())
 # An earlier release gave relatives so many copies with a passage that nobody was asked about.
 _event("copies.unasked", "redaction", ("intake.facts",), copies=_count())
+# So many ticks of an earlier release give a relative several names of one person.
+_event("names.unpicked", "redaction", ("intake.facts",), ticks=_count())
 # The secrets of this or a linked case changed; documents and typed text are searched again.
 _event("secrets.changed", "redaction", ("redaction.work", "intake.facts"), version=_count())
 # The labels of up to 300 people on this version of the register, children first, and the sealed

@@ -60,6 +60,8 @@ class Returns:
     """The day, in ISO form, by which a review that is under way must be published."""
     reviewers: Mapping[str, str] = field(default_factory=dict)
     """The name of each reviewer who is appointed now, by the person's id."""
+    doubted_labels: tuple[str, ...] = ()
+    """The register's labels of the children who may belong to another case."""
 
 
 @dataclass(frozen=True, slots=True)

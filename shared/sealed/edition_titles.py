@@ -37,6 +37,8 @@ class ContentsEntry:
     """Whether nothing of its file was chosen for its relative, who is then not given it."""
     files_before: int = 0
     """How many of its document's files come before its own. Up to release 0.6.0 it is 0."""
+    answers_request: bool = False
+    """Whether it answers a subject access request, so that its reader has a right to a copy."""
 
 
 def seal_title(

@@ -20,6 +20,17 @@ def read_bundle(reader: Visitor, reference: str, count: int) -> bytes:
     return reader.download("Download all documents")
 
 
+def let_relatives_download(manager: Visitor) -> None:
+    """Relatives only read on the site until the manager allows more."""
+    before = manager.page.url
+    open_tab(manager, "Documents")
+    manager.follow("Choose who can download")
+    manager.page.get_by_label("Relatives", exact=True).check()
+    manager.press("Save")
+    manager.reads("Your choice of who can download is saved.")
+    manager.page.goto(before)
+
+
 def has_nothing_yet(reader: Visitor) -> None:
     """Before approval there is nothing to read."""
     reader.navigate("Your documents")

@@ -31,6 +31,7 @@ def test_the_manager_invites_a_relative_and_ticks_a_name(lockgate, browser):
     manager.reads("Whose names Father A reads")
     manager.look("names")
     manager.page.get_by_label("Grandmother", exact=True).check()
+    manager.page.get_by_label("Margaret Ashworth", exact=True).check()
     manager.press("Save")
     manager.reads("Saved.")
     manager.follow("Go to People on this case")

@@ -63,6 +63,7 @@ def test_the_story_by_hand(people, paths, tmp_path):
     _answer(people, paths, link)
     count = len(file_steps.SENT)
     _redact(people, count)
+    reading_steps.let_relatives_download(people("manager"))
     bundles = {
         key: reading_steps.read_bundle(people(key), reference, documents)
         for key, documents in {"reviewer": count, "family-one": 1, "family-two": 1}.items()

@@ -99,7 +99,9 @@ def test_a_letter_reaches_its_relative_and_no_other_and_reads_well(story) -> Non
     wait_for("the release", lambda: page(manager, here).count("Shared with them on") == 1)
     (read,) = read_by(story.players["family-one"])
     assert read.startswith(f"{PARTNERSHIP} A letter for you")
-    assert " ".join(first.removeprefix(PARTNERSHIP).split()) in re.sub(r" Page \d of \d", "", read)
+    assert " ".join(first.removeprefix(PARTNERSHIP).split()) in re.sub(
+        r" Confidential( Page \d of \d)?", "", read
+    )
     assert "Liam" not in read
     assert read_by(story.players["family-two"]) == []
 

@@ -1,7 +1,7 @@
 """The people of a case's identity register, as far as intake knows them."""
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
 
@@ -39,6 +39,8 @@ class RegisterNote:
     object: str
     labels: tuple[str, ...]
     changed_at: datetime
+    handed_children: Mapping[str, str] | None = None
+    """By label, the id of the record with which that entry's child came from a duplicate."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,12 +3,13 @@
 They stay on the register, so that copies hide them. Nothing offers them or tells an agency of them.
 """
 
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
 from datetime import date
 
 from services.intake.domain.case_records import CaseRecord, Values
-from services.intake.domain.register_people import RegisteredPerson
+from services.intake.domain.register_people import RegisteredPerson, RegisterNote
 from services.intake.handlers.case_records import values_of
 from services.intake.handlers.desk import Desk, service_actor
 from services.intake.handlers.register_people import people_of
@@ -30,6 +31,7 @@ class HandedChild:
     born_on: date | None
     address: str
     belongs: str
+    record: str = ""
 
     def fits(self, names: Iterable[str], born_on: date | None) -> bool:
         """Return whether a name has every word of this child's, and no birth date differs."""
@@ -64,7 +66,7 @@ def list_handed_children(case: str, uow: UnitOfWork, desk: Desk) -> list[HandedC
         child = read_handed_child(values, belongs.get(entry.id, ""))
         is_listed = any(child.fits([known.name], known.born_on) for known in children)
         if split_name(child.name) and not is_listed:
-            children.append(child)
+            children.append(replace(child, record=entry.id))
     return children
 
 
@@ -84,13 +86,57 @@ def list_doubted_labels(case: str, uow: UnitOfWork, desk: Desk) -> set[str]:
     with ignore_destroyed_key():
         handed = list_handed_children(case, uow, desk)
         if doubted := [child for child in handed if child.belongs != "yes"]:
-            people = people_of(case, service_actor("list-people"), uow=uow, desk=desk)
-            return {
-                person.label
-                for person in people
-                if any(child.is_registered_as(person) for child in doubted)
-            }
+            return {person.label for person, _ in _find_entries(case, doubted, uow, desk)}
     return set()
+
+
+def _find_entries(
+    case: str, children: Sequence[HandedChild], uow: UnitOfWork, desk: Desk
+) -> list[tuple[RegisteredPerson, HandedChild]]:
+    """Return the entries of these children, also where a name or a birth was changed since."""
+    notes = uow.find(RegisterNote, id=case)
+    marked = (notes[0].handed_children if notes else None) or {}
+    records = uow.find(CaseRecord, id=list(marked.values())) if marked else []
+    as_handed = {
+        record.id: read_handed_child(values)
+        for record, values in zip(records, values_of(records, desk), strict=True)
+    }
+    found = []
+    for person in people_of(case, service_actor("list-people"), uow=uow, desk=desk):
+        first = as_handed.get(marked.get(person.label, ""))
+        for child in children:
+            was_hers = first is not None and child.fits([first.name], first.born_on)
+            if was_hers or child.is_registered_as(person):
+                found.append((person, child))
+    return found
+
+
+@contextmanager
+def follow_handed_children(case: str, uow: UnitOfWork, desk: Desk) -> Iterator[None]:
+    """Keep track of the entries of handed children, while the register or their records change."""
+    entries = []
+    with ignore_destroyed_key():
+        if children := list_handed_children(case, uow, desk):
+            entries = _find_entries(case, children, uow, desk)
+    yield
+    if not entries:
+        return
+    people = people_of(case, service_actor("list-people"), uow=uow, desk=desk)
+    marked: dict[str, str] = {}
+    children = list_handed_children(case, uow, desk)
+    for before, handed in entries:
+        child = next((now for now in children if now.fits([handed.name], handed.born_on)), None)
+        if child is None:
+            continue
+        # One save may change her label or her names. A parent may have the same name.
+        by_name = [
+            person.label
+            for person in people
+            if person.role == before.role and not set(person.names).isdisjoint(before.names)
+        ]
+        by_label = [person.label for person in people if person.label == before.label]
+        marked |= dict.fromkeys(by_name or by_label, child.record)
+    uow.save(replace(uow.get(RegisterNote, case), handed_children=marked))
 
 
 def list_offered_labels(case: str, uow: UnitOfWork, desk: Desk) -> tuple[str, ...]:

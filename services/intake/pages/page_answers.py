@@ -16,6 +16,7 @@ from services.intake.handlers.case_records import holding
 from services.intake.handlers.deadlines import clocks_of
 from services.intake.handlers.documents.checking import NOT_SCANNED, PARTLY_SCANNED
 from services.intake.handlers.documents.listing import ShownDocument, shown_documents
+from services.intake.handlers.doubted_children import list_doubted_labels
 from services.intake.handlers.requests.recipients import find_untold
 from services.intake.pages.shown import file_size
 from services.intake.people.handlers.directory import names_of
@@ -48,7 +49,8 @@ class PageAnswers:
     def find_returns(self, case: str) -> Returns:
         """Return a case's requests and documents, oldest first, and its appointed reviewers.
 
-        Nothing encrypted is opened but those reviewers' own names.
+        Nothing encrypted is opened but those reviewers' own names, and what tells which children
+        a reopened duplicate left on the register.
         """
         desk = self.front.desk
         unfinished = tuple(state for state in UploadState if not state.is_final)
@@ -63,11 +65,13 @@ class PageAnswers:
             arriving = uow.count(Upload, case=case, state=unfinished)
             appointees = {appointment.about for appointment in appointed(case, uow)}
             reviewers = names_of(appointees, uow=uow, vault=desk.vault) if appointees else {}
+            doubted = list_doubted_labels(case, uow, desk)
         states = [shown.request.state for shown in requests]
         return Returns(
             is_destroyed=found.state is CaseState.DESTROYED,
             report_due_on=_find_report_day(clocks),
             reviewers=reviewers,
+            doubted_labels=tuple(sorted(doubted)),
             asked=sum(state is not RequestState.CANCELLED for state in states),
             answered=sum(state.is_answer for state in states),
             arriving=arriving,

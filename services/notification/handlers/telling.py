@@ -14,6 +14,7 @@ from services.notification.domain.records import (
 from services.notification.domain.templates import names
 from shared.contracts.envelope import Event
 from shared.domain.access.policy import Role
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.ids import FOLDER_DOCUMENT, FOLDER_UPLOAD
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
@@ -120,6 +121,9 @@ def _is_needless(event: Event, subject: str) -> bool:
         return True
     if event.type == "document.accepted":  # the partnership's own documents answer no request
         return bool(event.body["agency"] == "partnership")
+    if event.type == "release.recalled":
+        # Access may be removed because a relative is dangerous, and an email would alert him.
+        return bool(event.body["audience"].partition(":")[0] == AudienceKind.FAMILY)
     # A signatory puts a dissent in other words; an edit would void the other signatures.
     return event.type == "decision.blocked" and subject.startswith(_DISSENT)
 

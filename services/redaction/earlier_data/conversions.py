@@ -122,6 +122,7 @@ def _finish(case: str, uow: UnitOfWork, vault: Vault) -> None:
         return
     passages.remove_older_wordings(case, uow)
     unasked_copies.announce_unasked_copies(case, uow)
+    registers.announce_unpicked_names(case, uow, vault)
     # In this transaction, so that a linked case's change is either copied here or copies itself.
     registers.copy_changed_registers(case, uow, vault)
     wrong_files.unpack_wrong_files(case, uow)

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from services.redaction.domain.recipients.relative_names import list_unpicked
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.register.linked import LinkedRegister
@@ -32,6 +33,15 @@ def list_older_people(case: str, uow: UnitOfWork, vault: Vault) -> None:
     uow.save(replace(record, listed=True))
     if opened:
         announce_people(record, opened.register, uow)
+
+
+def announce_unpicked_names(case: str, uow: UnitOfWork, vault: Vault) -> None:
+    """Ask the managers to pick one name wherever a tick gives a relative several."""
+    record = uow.get(CaseRegister, case)
+    opened = open_surviving_register(record, vault, _LISTER) if record.version else None
+    if opened and (ticks := list_unpicked(opened.register)):
+        body = {"ticks": len(ticks)}
+        uow.emit("names.unpicked", case=case, aggregate=f"{case}.names", body=body)
 
 
 def copy_older_incidents(case: str, uow: UnitOfWork, vault: Vault) -> None:

@@ -261,6 +261,7 @@ class EditionFact:
     original_pages: int | None = None
     typeset: bool | None = None
     files_before: int | None = None
+    answers_request: bool | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -143,6 +143,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "papers.altered": ("intake.facts",),
     "copies.closed": ("intake.facts",),
     "copies.unasked": ("intake.facts",),
+    "names.unpicked": ("intake.facts",),
     "deletion.agreed": ("storage.facts",),
     "deletion.stopped": ("intake.facts",),
     "document.deleted": ("redaction.work", "intake.facts"),

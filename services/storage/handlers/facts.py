@@ -142,6 +142,7 @@ def on_edition_proved(
         original_pages=copied.entry.original_pages,
         typeset=copied.entry.typeset,
         files_before=copied.entry.files_before,
+        answers_request=copied.entry.answers_request,
     )
     if known:
         uow.save(fact)

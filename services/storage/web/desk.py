@@ -200,13 +200,14 @@ class Desk:
     def _downloadable(
         self, release_id: str, subject: Subject, only: reading.Only = None
     ) -> ReleaseView:
+        """Return a release with only those files that may be downloaded."""
         view = self.readable(release_id, subject, only)
-        if not view.downloads:
+        if not view.downloads and not view.answers:
             raise Refused(
                 "download-not-allowed",
                 "These documents can be read in the browser, but not downloaded.",
             )
-        return view
+        return replace(view, items=tuple(filter(view.may_download, view.items)))
 
     def open_item(
         self, release_id: str, item_id: str, subject: Subject
@@ -320,7 +321,9 @@ class Desk:
                 front = write_contents(view, labels, unread, places, explanations=explanations)
         audience, titles = view.release.audience, view.open_titles()
         made = bundle(view.reference, audience, taken, edition, certificate, titles, key, front)
-        return watched(made, lambda: self._downloadable(release_id, subject, only=()))
+        # One file tells whether these are answers to subject access, which need no leave.
+        first = () if view.downloads else tuple(item.id for item in taken[:1])
+        return watched(made, lambda: self._downloadable(release_id, subject, only=first))
 
     def _list_labels(
         self, view: ReleaseView, items: Sequence[ReleaseItem]

@@ -15,7 +15,8 @@ def find_returns(client: ServiceClient, path: str, case: str) -> Returns:
     try:
         requests = tuple(RequestRow(**row) for row in answer.pop("requests"))
         documents = tuple(ReceivedDocument(**row) for row in answer.pop("documents"))
-        return Returns(requests=requests, documents=documents, **answer)
+        doubted = tuple(answer.pop("doubted_labels"))
+        return Returns(requests=requests, documents=documents, doubted_labels=doubted, **answer)
     except (KeyError, TypeError) as error:
         raise client.unreadable() from error
 

@@ -56,8 +56,8 @@ TOLD_TO_READERS = frozenset(
         ClosingReason.TITLE_IDENTIFIES,
     }
 )
-"""For these, readers get an email that a document is being corrected, without the reason.
+"""For these, professionals get an email that a document is being corrected, without the reason.
 
 They get none when a person has just hidden something from them. It would tell somebody who has
-downloaded the copy that it is worth reading again.
+downloaded the copy that it is worth reading again. A relative gets none for any reason.
 """

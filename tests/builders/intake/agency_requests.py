@@ -25,6 +25,13 @@ CONTACT = "Sam Reed, 01632 960 001"
 
 def register(site, case, version, *people):
     """Redaction has sealed this version of the register and says so."""
+    event = seal_register(site, case, version, *people)
+    with site.unit() as uow:
+        register_people.on_people_listed(event, uow)
+
+
+def seal_register(site, case, version, *people):
+    """Seal this version of the register, and return the event that lists its people."""
     key, context = (
         f"register.{case}.v{version}",
         ObjectContext(case, "register", version, "register"),
@@ -36,8 +43,7 @@ def register(site, case, version, *people):
         "changed_at": site.clock.now().isoformat(),
         "labels": [one["label"] for one in people],
     }
-    with site.unit() as uow:
-        register_people.on_people_listed(SimpleNamespace(case=case, body=body), uow)
+    return SimpleNamespace(case=case, body=body)
 
 
 @pytest.fixture

@@ -14,6 +14,7 @@ from services.redaction.web.other_services import NOT_CONNECTED, OtherServices
 from shared.adapters.sandbox.process import ProcessSandbox
 from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
 from shared.domain.access.policy import Role
+from shared.ports.page_facts import Returns
 from shared.ports.releases import Released
 from shared.web.settings import WebSettings
 from tests.build_once import SANDBOX
@@ -64,6 +65,11 @@ class Site(Room):
         self.consumers = dict(self.service.consumers)
         self.app = self.service.web
         self.app.config["TESTING"] = True
+
+    def connect_intake(self, *doubted_labels: str) -> None:
+        """Have intake answer, and say that these children may belong to another case."""
+        returns = Returns(False, 0, 0, 0, (), (), doubted_labels=doubted_labels)  # noqa: FBT003
+        self.others = OtherServices(find_returns=lambda _case: returns)
 
     def people(self) -> None:
         """An officer, an approver and a manager work on the case."""

@@ -11,6 +11,7 @@ from typing import Any
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.storage.bootstrap import RECORDS, build, consumers
+from services.storage.handlers.releases import download_rules
 from services.storage.sealing.custody import no_scrub, no_step
 from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.log import Log
@@ -231,6 +232,13 @@ class Room:
             "membership.granted", case, membership=membership, person=person, role=role,
             agency="", audience=audience,
         )  # fmt: skip
+
+    def let_relatives_download(self, case: str = "case-1", *, allowed: bool = True) -> None:
+        """Choose as the manager does on "Who can download documents?"."""
+        with self.units() as uow:
+            kinds = {"REVIEWER", "FAMILY"} if allowed else {"REVIEWER"}
+            download_rules.set_for_case(case, kinds, "per-manager", uow=uow, log=self.log)
+            uow.commit()
 
     def sent(self) -> list[tuple[str, dict[str, object]]]:
         """Type and body of every event in the outbox, in order."""

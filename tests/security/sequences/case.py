@@ -58,7 +58,7 @@ def read_answer(answer: TestResponse) -> Any:
 
 
 class Case:
-    """A new case with a child, both parents, a reviewer and the Panel.
+    """A new case with a child, both parents, a reviewer and the Panel. The parents may download.
 
     ``opened`` are the recipients and documents of which a copy was ever opened. ``undos`` has,
     by person, what takes back their last change for the whole case. ``reports`` are the
@@ -74,6 +74,7 @@ class Case:
         self.slips: dict[tuple[str, str], Any] = {}  # results to undo, by document and kind
         exchange.vault.create_case(self.id)
         self.announce("case.opened", reference="CSPR-1")
+        exchange.let_relatives_download(self.id)  # so that every way out is tried
         for name in _ROLES:
             self._admit(name)
         self.register(label="Child A", role="child", names=[CHILD_NAME])

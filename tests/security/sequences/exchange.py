@@ -200,6 +200,10 @@ class Exchange:
             leaves = uow.find(LogLeaf, case=case, entry_kind=kind, order_by="id")
         return [json.loads(leaf.body) for leaf in leaves]
 
+    def let_relatives_download(self, case: str, *, allowed: bool = True) -> None:
+        """Choose as the manager does on "Who can download documents?"."""
+        self._room.let_relatives_download(case, allowed=allowed)
+
     def tick(self, name: str) -> None:
         """Run one of redaction's periodic jobs, and deliver what it says."""
         [tick] = (tick for tick in self._services["redaction"].ticks if tick.name == name)

@@ -4,6 +4,7 @@ import json
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partial
 from unittest.mock import patch
 
 import pytest
@@ -14,10 +15,11 @@ from services.redaction.domain.records import CaseRegister
 from services.redaction.handlers.rules import name_changes
 from services.redaction.web.other_services import OtherServices
 from shared.domain.ids import NATIONAL, new_id
+from shared.ports.page_facts import Returns
 from shared.ports.vault import Actor
 from shared.sealed.label_roles import make_names_key, read_roles
 from tests.plain_words import said
-from tests.security.sequences import papers
+from tests.security.sequences import name_actions, papers
 from tests.security.sequences.case import Case
 from tests.security.sequences.drawing import ACTIONS
 from tests.security.sequences.exchange import Exchange
@@ -184,6 +186,16 @@ def test_a_registered_name_that_is_hidden_from_everybody_is_not_offered(given):
     given.change("A", "decide", marks=marks, state="accepted", scope="case", everywhere=True)
     assert list_names(given) == set()
     assert "Child A" not in list_people(open_list(given, "manager").text)
+
+
+def test_a_child_who_may_belong_to_another_case_is_not_offered(exchange, monkeypatch):
+    """The page says why."""
+    case = play(Case(exchange), _CONFIRMED)
+    assert "Child A" in list_people(open_list(case, "manager").text)
+    monkeypatch.setattr(name_actions, "Returns", partial(Returns, doubted_labels=("Child A",)))
+    page = open_list(case, "manager").text
+    assert "Child A" not in list_people(page)
+    assert "Child A may belong to another case" in said(page)
 
 
 def test_a_label_that_passes_to_another_entry_loses_its_name(given):

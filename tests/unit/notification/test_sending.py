@@ -418,3 +418,11 @@ def test_the_schedule_ends():
     """After the last step there is no further attempt."""
     assert next_attempt(1, START) == START + STEPS[0]
     assert next_attempt(PARK_AFTER, START) is None
+
+
+@pytest.mark.parametrize(("audience", "emails"), [("REVIEWER", 1), ("FAMILY:Father A", 0)])
+def test_only_a_professional_is_told_that_access_was_removed(room: Room, audience, emails):
+    """An email would alert a relative who may be dangerous. An advocate has his audience."""
+    removed = {"release": "rel-1", "person": "per-1", "reason": "emergency"}
+    room.hear("release.recalled", audience=audience, **removed)
+    assert len(room.deliveries()) == emails

@@ -113,6 +113,7 @@ def test_a_relative_can_leave_quickly(site: Site):
 
 def test_a_bundle_says_that_copies_stay(site: Site):
     """Before the first link: what is opened is saved where others may find it."""
+    site.room.let_relatives_download()
     release = release_of(site.room, "per-2")
     page = site.client("per-2").get(f"/bundles/{release.id}").text
     before, link, _ = page.partition("Document 1")

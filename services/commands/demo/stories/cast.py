@@ -89,6 +89,7 @@ PARTNERSHIP = "Calder Vale Safeguarding Children Partnership"
 GREETINGS = {"Father A": "Mr Mensah", "Father B": "Mr Doyle"}
 OWN_CHILD = {"Father A": "Sibling 1", "Father B": "Child A"}
 """The child whose name the manager lets each father read."""
+FULL_NAMES = {entry["label"]: entry["names"][0] for entry in REGISTER["entries"]}
 
 OTHER_CHILD = ("Oscar Whitfield", "17 Beacon Rise, Brighouse HD6 7QQ")
 """The wrong child, whose file is uploaded by mistake and pulled back."""
@@ -101,10 +102,14 @@ def register_json() -> str:
 
 def dump_register_with_names() -> str:
     """Return the register as it stands once each father may read his own child's name."""
-    fathers = {child: [f"FAMILY:{father}"] for father, child in OWN_CHILD.items()}
-    entries = [
-        {**entry, "name_for": fathers.get(entry["label"], [])} for entry in REGISTER["entries"]
-    ]
+    ticks = {
+        child: {
+            "name_for": [f"FAMILY:{father}"],
+            "given_names": {f"FAMILY:{father}": [FULL_NAMES[child]]},
+        }
+        for father, child in OWN_CHILD.items()
+    }
+    entries = [entry | ticks.get(entry["label"], {}) for entry in REGISTER["entries"]]
     return json.dumps({**REGISTER, "entries": entries})
 
 

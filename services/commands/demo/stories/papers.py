@@ -105,17 +105,36 @@ def _find_document(part_of_page: Any) -> str:
     return found[1] if found else ""
 
 
-def tick_name(manager: Player, case: str, relative: str, label: str) -> None:
-    """Let a relative read the name of the person with this label."""
+def let_relatives_download(manager: Player, case: str) -> None:
+    """Allow relatives to download their copies, which they otherwise only read on the site."""
+    address = f"/library/cases/{case}/downloads"
+
+    def open_form() -> Any:
+        return _open(manager, address, "//form[.//input[@name='kinds']]")
+
+    ensure(
+        "the relatives' downloads",
+        lambda: ("kinds", "FAMILY") in open_form().form_values(),
+        lambda: _send(manager, open_form(), address, kinds=["REVIEWER", "FAMILY"]),
+    )
+
+
+def tick_name(manager: Player, case: str, relative: str, label: str, name: str) -> None:
+    """Let a relative read one name of the person with this label."""
     address = f"/redaction/cases/{case}/register/names?relative={relative}"
 
     def open_form() -> Any:
         return _open(manager, address, "//form[.//input[@name='shown']]")
 
+    def tick() -> None:
+        form = open_form()
+        [field] = form.xpath(".//input[@type='radio'][@value=$name]/@name", name=name)
+        _send(manager, form, address, **{"shown": label, str(field): name})
+
     ensure(
         f"the names that {relative} reads",
         lambda: ("shown", label) in open_form().form_values(),
-        lambda: _send(manager, open_form(), address, shown=label),
+        tick,
     )
 
 

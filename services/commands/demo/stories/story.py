@@ -216,6 +216,8 @@ class Story:
             self.grant(key, "reviewer" if key == "reviewer" else "family", audience)
         for key, seat in SEATS.items():
             self.appoint(key, seat)
+        # The story checks the files that the relatives get.
+        papers.let_relatives_download(self.players["manager"], self.case)
         self.told("Redaction officer, second reader, reviewer, family and partners are on the case")
 
     def grant(self, key: str, role: str, audience: str = "") -> None:
@@ -272,7 +274,9 @@ class Story:
     def choose_names(self) -> None:
         """The manager lets each father read his own child's name in place of a label."""
         for father, child in cast.OWN_CHILD.items():
-            papers.tick_name(self.players["manager"], self.case, father, child)
+            papers.tick_name(
+                self.players["manager"], self.case, father, child, cast.FULL_NAMES[child]
+            )
         self.told("The manager let each father read his own child's name")
 
     def _redaction(self, rest: str) -> str:

@@ -35,6 +35,12 @@ EMAILS = {
         "chosen their passages. Open the case, then Documents, to see them.",
         "/cases",
     ),
+    "names-unpicked": Words(
+        "Choose which name a relative reads",
+        "On one of your cases, a relative reads several names of one person. One may be a former "
+        "or an adoptive name. Open the case's register, and choose the name that they should read.",
+        "/cases",
+    ),
     "copy-questioned": Words(
         "There is a new question about a copy that may have been sent",
         "A copy on one of your cases may show something that identifies somebody. It may have been "

@@ -21,6 +21,8 @@ OPENINGS = {
     **dict.fromkeys(names.LETTERS, Opening.LETTER),
 }
 """By purpose. Whatever else the partnership uploads may be somebody else's record."""
+CONFIDENTIAL = "Confidential"
+"""Stands at the foot of every page of those documents, in each copy but the public's."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,6 +5,7 @@ band, the outward code), REMOVE writes nothing. The table is data; the exception
 
 * a recipient's own data, and entries whose ``keep_for`` names the audience, are kept;
 * of a child whose ``name_for`` names a relative, that relative reads the name and nothing else;
+* an entry's ``given_names`` limit a relative to those names, and to each of their words alone;
 * what a person took out by hand gets the label that they gave it, for everybody;
 * dates follow ``DATE_STYLES``: as they are, counted from the incident, month and year, or season;
   a register may ask for coarser ones, never for finer ones;
@@ -13,8 +14,8 @@ band, the outward code), REMOVE writes nothing. The table is data; the exception
 * in a case that was opened with exact dates, so do the Panel and the partners, unless the register
   asks for coarser dates for either;
 * a subject access requester reads more than a relative: ``engine.subject_access`` says what;
-* the register never keeps for a relative another adult's address, numbers or contacts, or
-  anything about another father. Only an officer and a second reader together can keep those.
+* the register never keeps for a relative another adult's address, numbers or contacts. Only an
+  officer and a second reader together can keep those.
 
 What is written never depends on the length of what it hides.
 """
@@ -48,6 +49,7 @@ from services.redaction.domain.register.roles import is_professional
 from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, Category, Replacement, Span
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.text.date_names import MONTHS, SEASONS
+from shared.text.words import split_words
 
 POLICY_VERSION = "2026-12-1"
 
@@ -119,6 +121,9 @@ _ADULTS = frozenset(
     ["parent", "carer", "relative", "mother", "father", "partner", "adoptive", "foster"]
 )
 _CHILDREN = CHILDREN | {"baby"}
+_NAMES = frozenset({_C.PERSON, _C.STAFF, _C.POSSIBLE_NAME})
+_BESIDE_A_NAME = frozenset({"mr", "mrs", "ms", "miss", "master", "s"})
+"""Titles, and the ending of "Amelia's"."""
 _OUTWARD = re.compile(r"([A-Z]{1,2}\d[A-Z\d]?) ?\d[A-Z]{2}\b", re.IGNORECASE)
 _OUTWARD_ONLY = re.compile(r"[A-Z]{1,2}\d[A-Z\d]?", re.IGNORECASE)
 _MONTH_OR_SEASON = "|".join((*MONTHS, *SEASONS))
@@ -132,9 +137,9 @@ _WORKED_OUT = re.compile(r"(\d{1,2}\.\d)\d+")
 _IN_LINES = frozenset({_C.ADDRESS, _C.POSTCODE, _C.TRAIT, _C.RELATIONSHIP, _C.EVENT})
 
 
-def treatment(span: Span, audience: Audience, register: Register) -> Treatment:
-    """What the policy does with this span for this audience."""
-    if audience.kind is AudienceKind.OWN or is_own(span, audience, register):
+def treatment(span: Span, audience: Audience, register: Register, words: str = "") -> Treatment:
+    """What the policy does with this span for this audience. See ``may_stay`` for its ``words``."""
+    if audience.kind is AudienceKind.OWN or is_own(span, audience, register, words):
         return Treatment.KEEP
     listed = TABLE[span.category, audience.kind]
     if span.detector == BY_HAND:
@@ -188,28 +193,46 @@ def outdates_dates(before: Register, after: Register, audience: Audience) -> boo
     return recounted or _COARSER.index(now) > _COARSER.index(was)
 
 
-def is_own(span: Span, audience: Audience, register: Register) -> bool:
+def is_own(span: Span, audience: Audience, register: Register, words: str = "") -> bool:
     """Whether the span shows this audience only what is theirs, or kept for them."""
     entry = register.entry(span.entry) if span.entry else None
     if entry is None:
         return False
+    if span.detector != BY_HAND:
+        return may_stay(entry, span.category, audience, words)
     # What a person took out may be more than a name, so it needs the right to the whole entry.
-    category = Category.OTHER if span.detector == BY_HAND else span.category
-    return may_stay(entry, category, audience)
+    given = entry.find_given_names(audience)
+    has_every_name = given is None or set(given) == set(entry.names)
+    return has_every_name and may_stay(entry, Category.OTHER, audience)
 
 
-def may_stay(entry: Entry, category: Category, audience: Audience) -> bool:
-    """Whether this entry's data of a category may stay for this audience."""
+def may_stay(entry: Entry, category: Category, audience: Audience, words: str = "") -> bool:
+    """Return whether this entry's data of a category may stay for this audience.
+
+    A relative may have been given only one of several names. So whatever decides about a place in
+    a text must give its ``words``. Without them, the answer is whether any name may stay.
+    """
     if audience.kind is AudienceKind.FAMILY and entry.label == audience.label:
         return True
+    given = entry.find_given_names(audience)
+    if given is not None and category in _NAMES and not _is_part_of(words, given):
+        return False
     if category is Category.PERSON and audience in entry.name_for:
         return True
     if audience not in entry.keep_for:
         return False
     if audience.kind is not AudienceKind.FAMILY or not _another_adult(entry):
         return True
+    # Earlier releases ignored ``keep_for`` between two fathers, so it is no sign that anybody
+    # meant the one to read the other's name. A name that was picked for him is.
     both_fathers = "father" in _words(entry) & set(re.findall("[a-z]+", audience.label.lower()))
-    return category is Category.PERSON and not both_fathers
+    return category is Category.PERSON and (given is not None or not both_fathers)
+
+
+def _is_part_of(words: str, names: Sequence[str]) -> bool:
+    """Return whether these words tell nothing new to somebody who knows the names."""
+    known = set(split_words(" ".join(names)))
+    return bool(known) and set(split_words(words)) <= known | _BESIDE_A_NAME
 
 
 def _words(entry: Entry) -> set[str]:
@@ -247,8 +270,8 @@ def replacements(
     dates = DateLabels(text, (one for one in dated if not is_guess(*one)), register)
     hidden_births = _list_hidden_births(audience, register)
     for span in every:
-        how = treatment(span, audience, register)
         value = text[span.start : span.end]
+        how = treatment(span, audience, register, value)
         is_shown_date = span.category is Category.DATE and how is Treatment.KEEP
         if is_shown_date and mirrors_birth(value, hidden_births):
             # Its month would give the day of the birth away.

@@ -80,6 +80,12 @@ class Entry:
     report_name: str = ""
     """What the review's report calls this person or place, such as "Alfie". It is no secret."""
     died: date | None = None
+    given_names: tuple[tuple[Audience, tuple[str, ...]], ...] = ()
+    """The only ``names`` that a relative reads. One who is not listed reads all of them or none."""
+
+    def find_given_names(self, relative: Audience) -> tuple[str, ...] | None:
+        """Return the names to which this relative is limited, or None if there is no limit."""
+        return next((names for reader, names in self.given_names if reader == relative), None)
 
     @property
     def is_child(self) -> bool:
@@ -134,7 +140,7 @@ class Register:
 _TOP_KEYS = ("case", "entries", "incident", "dates")
 _ENTRY_KEYS = (
     "label", "kind", "role", "names", "dob", "addresses", "phones", "emails", "handles",
-    "identifiers", "keep_for", "name_for", "report_name", "died",
+    "identifiers", "keep_for", "name_for", "report_name", "died", "given_names",
 )  # fmt: skip
 _LABEL = re.compile(r"(?=.*[^\W\d_])[\w][\w '’()/.&+-]*")  # noqa: RUF001 - a typed apostrophe
 _KEY_SHOWN = re.compile(r"[A-Za-z_][A-Za-z0-9_-]{0,29}")
@@ -243,9 +249,16 @@ def _plain(entry: Entry) -> dict[str, Any]:
         plain["report_name"] = entry.report_name
     if entry.identifiers:
         plain["identifiers"] = [{"type": i.type, "value": i.value} for i in entry.identifiers]
+    return plain | _plain_readers(entry)
+
+
+def _plain_readers(entry: Entry) -> dict[str, Any]:
+    plain: dict[str, Any] = {}
     for key in ("keep_for", "name_for"):
         if audiences := getattr(entry, key):
             plain[key] = [str(audience) for audience in audiences]
+    if entry.given_names:
+        plain["given_names"] = {str(reader): list(names) for reader, names in entry.given_names}
     return plain
 
 
@@ -272,6 +285,7 @@ def _entry(raw: object, place: str) -> Entry:
         if "report_name" in item
         else "",
         died=_date(item["died"], f"{place}.died") if "died" in item else None,
+        given_names=_given_names(item.get("given_names", {}), f"{place}.given_names"),
     )
     if not all(entry.is_child and one.kind is AudienceKind.FAMILY for one in entry.name_for):
         raise _wrong(f"{place}.name_for", "relatives such as FAMILY:Mother, on a child or sibling")
@@ -407,6 +421,14 @@ def _identifiers(raw: object, place: str) -> tuple[Identifier, ...]:
         line = _text(item.get("value"), f"{here}.value")
         made += [Identifier(kind, code) for code in typed_values.apart([line], typed_values.codes)]
     return tuple(dict.fromkeys(made))
+
+
+def _given_names(raw: object, place: str) -> tuple[tuple[Audience, tuple[str, ...]], ...]:
+    given = []
+    for reader, names in _object(raw, place).items():
+        [relative] = _audiences([reader], place)
+        given.append((relative, tuple(_text(name, place) for name in _list(names, place))))
+    return tuple(sorted(given))
 
 
 def _audiences(raw: object, place: str) -> tuple[Audience, ...]:

@@ -45,7 +45,9 @@ def copies(entries: Sequence[Entry], number: int, taken: Collection[str]) -> tup
         while not label or label.casefold() in taken:
             counts[word] += 1
             label = f"{prefix} {number} - {word.title()} {counts[word]}"
-        copy = replace(entry, label=label, role=role, keep_for=(), name_for=(), report_name="")
+        copy = replace(
+            entry, label=label, role=role, keep_for=(), name_for=(), given_names=(), report_name=""
+        )
         made.append(copy)
     return tuple(made)
 

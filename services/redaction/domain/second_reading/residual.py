@@ -237,7 +237,7 @@ def residual_risks(
     ]
     visible = [
         replace(one, whole=True) if (one.start, one.end) in own else one
-        for one in _visible(proposals, audience, register)
+        for one in _visible(text, proposals, audience, register)
     ]
     shown = _shown(text, proposals, visible)
     for start, end in withheld:
@@ -315,16 +315,17 @@ def make_risk(item: str, kind: RiskKind, places: Iterable[tuple[int, int]]) -> R
 
 # --- what can be seen -----------------------------------------------------------------------------
 def _visible(
-    proposals: Sequence[Proposal], audience: Audience, register: Register
+    text: str, proposals: Sequence[Proposal], audience: Audience, register: Register
 ) -> Iterator[Visible]:
     """What this audience can read of what was proposed; their own details are no risk to them."""
     proposals = [as_answered(proposal) for proposal in proposals]
     taken = Covered((p.start, p.end) for p in proposals if p.state is ProposalState.ACCEPTED)
     for proposal in proposals:
         span = span_of(proposal)
-        if is_own(span, audience, register) or is_unhidden(proposal):
+        words = text[span.start : span.end]
+        if is_own(span, audience, register, words) or is_unhidden(proposal):
             continue
-        how = treatment(span, audience, register)
+        how = treatment(span, audience, register, words)
         refused = proposal.state is not ProposalState.ACCEPTED
         if refused and taken.touches(proposal.start, proposal.end):
             continue

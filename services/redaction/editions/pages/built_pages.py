@@ -85,6 +85,7 @@ def hash_pages(
     is_figure: bool,
     chosen_areas: Sequence[Region] | None = None,
     typed: Container[int] = (),
+    marking: str = "",
 ) -> dict[int, str]:
     """By number, the key of each page: of its replacements, and the boxes that could meet them.
 
@@ -103,7 +104,9 @@ def hash_pages(
         ]
         areas = chosen_areas and [area for area in chosen_areas if area.page == number]
         chosen = chosen_areas is not None, areas
-        keys[number] = hash_inputs("page", number, own, boxes, is_figure, chosen, number in typed)
+        keys[number] = hash_inputs(
+            "page", number, own, boxes, is_figure, chosen, number in typed, marking
+        )
     return keys
 
 

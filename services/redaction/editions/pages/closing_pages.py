@@ -101,23 +101,31 @@ def _split_words(text: str) -> set[str]:
 
 
 def draw_closing_pages(
-    paragraphs: Sequence[Sequence[Piece]],
+    paragraphs: Sequence[Sequence[Piece]], marking: str = ""
 ) -> Iterator[tuple[Image.Image, list[list[Placed]]]]:
     """Each A4 page as a picture, with its text layer by paragraph."""
     wide, high = (round(side * _SCALE) for side in A4)
     chips, top = Chips(_DPI), _MARGIN
     image, layer = Image.new("L", (wide, high), 255), list[list[Placed]]()
+
+    def finish_page() -> tuple[Image.Image, list[list[Placed]]]:
+        if marking:
+            key = ChipKey(marking, label=False, size=_SIZE, face=find_plain_face())
+            line = [(key, chips.draw([key])[key], 0)]
+            layer.append(list(_draw_line(image, line, high - _MARGIN // 2)))
+        return image, layer
+
     for paragraph in paragraphs:
         layer.append([])
         for line in _wrap(paragraph, chips, wide - 2 * _MARGIN):
             if top > high - _MARGIN:
-                yield image, layer
+                yield finish_page()
                 image, layer, top = Image.new("L", image.size, 255), [[]], _MARGIN
             layer[-1] += _draw_line(image, line, top)
             top += _LINE
         top += _LINE // 2
     if layer:
-        yield image, layer
+        yield finish_page()
 
 
 def list_written(number: int, layer: Sequence[Sequence[Placed]]) -> PageChanges:

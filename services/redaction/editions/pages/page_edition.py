@@ -76,6 +76,7 @@ def build_page_edition(
     chosen_areas: Sequence[Region] | None = None,
     typesetting: Typesetting | None = None,
     has_comments: bool = True,
+    marking: str = "",
 ) -> None:
     """Writes the masked pages of a reading to ``out`` as one PDF.
 
@@ -87,7 +88,8 @@ def build_page_edition(
     painted again, and a function that stands for its pixels is not called. With
     ``chosen_areas``, all outside them is erased. With ``typesetting``, typed pages stay real type
     where they can; their pixels are not used, and ``on_page`` is not told of them. Without
-    ``has_comments``, neither the comments nor their places are printed.
+    ``has_comments``, neither the comments nor their places are printed. A ``marking`` stands at
+    the foot of every page.
 
     Raises:
         Invalid: ``page-not-read`` (pixels nobody has read or reviewed), ``pages-do-not-match``,
@@ -104,7 +106,7 @@ def build_page_edition(
         _check_page(reading, page, replacements, segmenter, reviewed)
     if len(reading.pages) >= _LONG:
         give_back()  # what detection held: a file that grows is not put into its gaps
-    plan = _Plan(reading, replacements, segmenter, regions, chosen_areas, is_figure)
+    plan = _Plan(reading, replacements, segmenter, regions, chosen_areas, is_figure, marking)
     file = TypedPdf(out, title=title)
     try:
         for page, built in _build_pages(plan, pages, cache, typesetting):
@@ -120,19 +122,24 @@ def build_page_edition(
             reading, replacements, regions, notes, has_comments=has_comments
         )
         typed = typesetting.changes if typesetting and typesetting.changes else None
-        _add_closing_pages(file, closing, len(reading.pages) + 1, on_page, typed)
+        _add_closing_pages(file, closing, len(reading.pages) + 1, on_page, typed, marking)
     finally:
         forget()
     file.finish()
 
 
 def build_closing_pages(
-    paragraphs: Sequence[Sequence[Piece]], out: BinaryIO, *, title: str, as_type: bool
+    paragraphs: Sequence[Sequence[Piece]],
+    out: BinaryIO,
+    *,
+    title: str,
+    as_type: bool,
+    marking: str = "",
 ) -> None:
     """Writes the pages that close a page edition to ``out``, as a PDF of their own."""
     file = TypedPdf(out, title=title)
     try:
-        _add_closing_pages(file, paragraphs, 1, None, {} if as_type else None)
+        _add_closing_pages(file, paragraphs, 1, None, {} if as_type else None, marking)
     finally:
         forget()
     file.finish()
@@ -148,6 +155,7 @@ class _Plan:
     regions: Sequence[Region]
     chosen_areas: Sequence[Region] | None
     is_figure: bool
+    marking: str
 
 
 def _build_pages(
@@ -168,12 +176,15 @@ def _build_pages(
             is_figure=plan.is_figure,
             chosen_areas=plan.chosen_areas,
             typed=grounds or (),
+            marking=plan.marking,
         )
     setter = None
     if grounds:
         from services.redaction.editions.pages.typed.page_setter import PageSetter  # noqa: PLC0415 - OpenCV
 
-        setter = PageSetter(reading, plan.replacements, grounds, plan.regions, plan.chosen_areas)
+        setter = PageSetter(
+            reading, plan.replacements, grounds, plan.regions, plan.chosen_areas, plan.marking
+        )
     picture_keys = setter.list_picture_keys() if setter else ()
     fetched = cache.fetch([*keys.values(), *picture_keys]) if cache else ()
 
@@ -218,6 +229,7 @@ def _paint(
         plan.regions,
         is_figure=plan.is_figure,
         skipped=skipped,
+        marking=plan.marking,
         chosen_areas=plan.chosen_areas,
     ):
         is_typed = page.source is PageSource.TEXT
@@ -234,6 +246,7 @@ def _add_closing_pages(
     first_number: int,
     on_page: Callable[[PageChanges], None] | None,
     typed: dict[int, PageChanges] | None,
+    marking: str,
 ) -> None:
     """Set the closing pages as type, and add them to the ``typed`` pages, if those are given.
 
@@ -241,11 +254,11 @@ def _add_closing_pages(
     """
     if typed is not None:
         with suppress(NotTypeset):
-            for number, content in enumerate(set_closing_pages(paragraphs), first_number):
+            for number, content in enumerate(set_closing_pages(paragraphs, marking), first_number):
                 typed[number] = PageChanges(number)
                 file.typed_page(content, make_blank_ground())
             return
-    for number, (image, layer) in enumerate(draw_closing_pages(paragraphs), first_number):
+    for number, (image, layer) in enumerate(draw_closing_pages(paragraphs, marking), first_number):
         if on_page is not None:
             on_page(list_written(number, layer))
         file.page(*A4, image, layer, drawn=True)

@@ -56,11 +56,13 @@ def build_paper(
     kept: Sequence[tuple[int, int]] = (),
     pictures: Pictures | None = None,
     notes: Sequence[str] = (),
+    marking: str = "",
 ) -> bytes:
     """The paper with labels in place, of which ``names`` lose their brackets.
 
     ``kept`` are ranges that a person decided to leave, which are not repeated in the file's
     properties. ``notes`` end the text. Without ``pictures`` their notes stand for them.
+    A ``marking`` stands at the foot of every page.
 
     Raises:
         Invalid: ``replacements-invalid``, or ``text-not-typesettable`` when the typesetter refuses.
@@ -90,6 +92,7 @@ def build_paper(
         "part": "" if paper.opening is Opening.LETTER else paper.title,
         "publisher": drawable(paper.publisher.name)[0],
         "logo": logo,
+        "marking": marking,
         "language": paper.language,
         "cover": cover,
         "has-cover": has_cover,

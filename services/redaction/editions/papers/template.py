@@ -24,6 +24,7 @@ _SETTINGS = rb"""
 #set super(typographic: false, size: 0.7em)
 #set page(paper: "a4", margin: (x: 24mm, y: if letter { 18mm } else { 24mm }), footer: context {
   let (page, pages) = (here().page(), counter(page).final().first())
+  if d.marking != "" { place(top + left, text(size: 9pt, weight: "bold", d.marking)) }
   if pages > 1 and (page > 1 or not d.has-cover) {
     let words = if letter [Page] else [#d.part, page]
     align(center, text(size: 9pt)[#words #page of #pages])

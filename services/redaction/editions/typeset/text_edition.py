@@ -80,12 +80,14 @@ def build_text_edition(
     notes: Sequence[str] = (),
     landscape_widths: Sequence[float] = (),
     figures: Sequence[Figure] = (),
+    marking: str = "",
 ) -> bytes:
     """Typesets a reading with labels in place of what is replaced.
 
     ``title`` and ``notes`` are shown as given: the caller keeps them neutral. With
     ``landscape_widths`` all pages are landscape, and tables of so many columns have these widths.
-    ``figures`` stand in front of their notes, which no replacement may touch.
+    ``figures`` stand in front of their notes, which no replacement may touch. A ``marking`` stands
+    at the foot of every page.
 
     Raises:
         Invalid: ``replacements-invalid``, or ``text-not-typesettable`` when the typesetter refuses.
@@ -113,6 +115,7 @@ def build_text_edition(
         "title": drawable(title)[0],
         "notice": [drawable(note)[0] for note in notice],
         "key": _NOTES * noted,
+        "marking": marking,
         "landscape": landscape,
         "whole": len(sections) == 1,
         **describe_scripts(sections),

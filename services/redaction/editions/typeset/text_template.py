@@ -145,6 +145,8 @@ _SETTINGS = rb"""
   paper: "a4", margin: (x: 22mm, top: 24mm, bottom: 22mm),
   flipped: d.at("landscape", default: false),
   footer: context align(center, text(size: 9pt)[
+    #let marking = d.at("marking", default: "")
+    #if marking != "" [#text(weight: "bold", marking) #h(1em)]
     #for found in d.title.matches(regex("[A-Z]-[0-9]+$")) [#found.text #h(1em)]
     Page #counter(page).display()#if d.whole [ of #counter(page).final().first()]
   ]),

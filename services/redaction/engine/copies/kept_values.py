@@ -50,7 +50,7 @@ def find_kept_values(
     matched = Covered(
         (one.start, one.end)
         for one in kept
-        if matches_register(one) and not _may_read(one, audience, register)
+        if matches_register(one) and not _may_read(text, one, audience, register)
     )
     matcher = _make_matcher(register, audience)
     spelt = {words for words in {text[a:b] for a, b in shown} if _holds_value(matcher, words)}
@@ -78,11 +78,13 @@ def select_hidden(
     return _select_holding(_make_matcher(register, audience), sorted(texts)) if texts else ()
 
 
-def _may_read(mark: Proposal, audience: Audience, register: Register) -> bool:
+def _may_read(text: str, mark: Proposal, audience: Audience, register: Register) -> bool:
     """Whether the register gives the audience this match. A label given by hand proves nothing."""
     owners = (register.entry(label) for label in (mark.entry, *mark.candidates))
     return mark.detector != BY_HAND and any(
-        may_stay(entry, Category(mark.category), audience) for entry in owners if entry
+        may_stay(entry, Category(mark.category), audience, text[mark.start : mark.end])
+        for entry in owners
+        if entry
     )
 
 

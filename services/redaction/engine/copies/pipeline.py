@@ -28,6 +28,7 @@ from services.redaction.domain.passages.running_margins import RunningMargins, u
 from services.redaction.domain.reading.model import EditionKind, Reading
 from services.redaction.domain.reading.reader_notes import list_pictures
 from services.redaction.domain.recipients.policy import may_stay
+from services.redaction.domain.recipients.relative_names import list_readable_names
 from services.redaction.domain.register.entries import Entry, Register, dump_register
 from services.redaction.domain.spans import Category, Replacement, Span
 from services.redaction.domain.withholding.withheld import WITHHELD, is_everything, with_withheld
@@ -138,6 +139,8 @@ class Wanted:
     """With ``wordings``, the agencies that the case has asked."""
     margins: RunningMargins = RunningMargins()  # noqa: RUF009 - it is immutable
     """With ``is_chosen``, the running headers and footers that are left out without a mark."""
+    marking: str = ""
+    """A word for the foot of every page."""
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
@@ -183,7 +186,7 @@ def build(
     """
     if is_everything(wanted.withheld):
         instead = in_place_of_all(reading, wanted.withheld[0].text)
-        return build_text_edition(*instead, title=wanted.title)
+        return build_text_edition(*instead, title=wanted.title, marking=wanted.marking)
     made = written(reading, wanted, labeller)
     if wanted.paper and not is_paged(reading, wanted):
         logo = pictures.make_logo(wanted.paper.publisher.logo) if pictures else None
@@ -191,7 +194,7 @@ def build(
         return build_paper(
             reading, made, wanted.paper, names=names, kept=wanted.kept,
             pictures=Pictures(pictures.make_figures(reading, made), logo) if pictures else None,
-            notes=_notes(wanted),
+            notes=_notes(wanted), marking=wanted.marking,
         )  # fmt: skip
     evidence = pictures or witness
     if evidence and not is_paged(reading, wanted) and edition_type(reading, wanted) == "pdf":
@@ -204,7 +207,9 @@ def build(
             reading = without_blocks(reading, gone)
         kind = edition_type(reading, wanted)
         figures = pictures.make_figures(reading, made) if pictures and kind == "pdf" else ()
-        typeset = partial(_typeset, reading, kind, made, wanted.title, _notes(wanted), figures)
+        typeset = partial(
+            _typeset, reading, kind, made, wanted.title, _notes(wanted), figures, wanted.marking
+        )
         if built is None or figures or len(reading.text) < _WORTH_KEEPING:
             return typeset()
         key = hash_inputs(*typeset.args[1:], gone)
@@ -247,6 +252,7 @@ def _build_pages(
             chosen_areas=wanted.chosen_areas,
             typesetting=Typesetting(grounds, typed) if grounds else None,
             has_comments=wanted.has_comments,
+            marking=wanted.marking,
         )
         if witness is not None and grounds and typed:
             from services.redaction.editions.pages.typed import backdrop_covers  # noqa: PLC0415 - loads OpenCV
@@ -283,8 +289,9 @@ def build_closing(reading: Reading, wanted: Wanted, labeller: Labeller) -> bytes
     if not paragraphs:
         return b""
     out = io.BytesIO()
+    as_type = bool(list_typed_pages(reading))
     build_closing_pages(
-        paragraphs, out, title=wanted.title, as_type=bool(list_typed_pages(reading))
+        paragraphs, out, title=wanted.title, as_type=as_type, marking=wanted.marking
     )
     return out.getvalue()
 
@@ -300,6 +307,8 @@ def list_fixed_words(reading: Reading, wanted: Wanted) -> list[str]:
 
 def _list_own_words(reading: Reading, wanted: Wanted) -> list[str]:
     own = [wanted.title, *notices(reading), *_notes(wanted), NOTHING_SHOWN, notice(), *HEADINGS]
+    if wanted.marking:
+        own.append(wanted.marking)
     return [*own, COMMENTS_LEFT_OUT, *(list_own_words(wanted.paper) if wanted.paper else ())]
 
 
@@ -310,13 +319,16 @@ def _typeset(
     title: str,
     notes: Sequence[str],
     figures: Sequence[Figure],
+    marking: str,
 ) -> bytes:
     match kind:
         case "xlsx":
             return build_xlsx(reading, made, title=title, notes=notes)
         case "csv":
             return build_csv(reading, made)
-    return build_text_edition(reading, made, title=title, notes=notes, figures=figures)
+    return build_text_edition(
+        reading, made, title=title, notes=notes, figures=figures, marking=marking
+    )
 
 
 def _notes(wanted: Wanted) -> list[str]:
@@ -380,6 +392,7 @@ def withheld_words(reading: Reading, wanted: Wanted, labeller: Labeller) -> With
     if paper:
         changes = written(reading, wanted, labeller)
         paper_text = _describe_paper(reading, changes, paper, _notes(wanted))
+        paper_text = replace(paper_text, marking=wanted.marking)
     return Withheld(
         source=_without(text, labels),
         shown=_without(text, [*labels, *wanted.withheld]),
@@ -472,8 +485,10 @@ def _parts(entry: Entry, audience: Audience) -> list[Entry]:
         return [replace(entry, keep_for=(audience,))]
     if not may_stay(entry, Category.PERSON, audience):
         return [replace(entry, keep_for=())]
-    names = Entry(entry.label, entry.kind, names=entry.names, keep_for=(audience,))
-    return [replace(entry, names=(), keep_for=()), names]
+    readable = list_readable_names(entry, audience)
+    hidden = tuple(name for name in entry.names if name not in readable)
+    names = Entry(entry.label, entry.kind, names=readable, keep_for=(audience,))
+    return [replace(entry, names=hidden, keep_for=()), names]
 
 
 def prove(

@@ -51,8 +51,9 @@ def make_entry(
         order = find_order(day, Dating(wanted.audience, wanted.register))
     with units() as uow:
         items = current_items(review, uow)
-        # A subject access requester has a right to know of each file.
-        is_for_relative = bool(wanted.audience.label) and not is_requesters_copy(edition, uow)
+        is_answer = bool(wanted.audience.label) and is_requesters_copy(edition, uow)
+    # A subject access requester has a right to know of each file.
+    is_for_relative = bool(wanted.audience.label) and not is_answer
     if any(one.id == edition.item and is_attached(one, items) for one in items):
         order = ATTACHED
     pages = len(reading.pages) or len(reading.page_starts) + bool(reading.page_starts)
@@ -60,7 +61,7 @@ def make_entry(
     is_empty = is_for_relative and wanted.is_chosen and is_everything(wanted.withheld)
     is_typeset = not pipeline.is_paged(reading, wanted)
     earlier = list(takewhile(lambda item: item.id != edition.item, sort_files(items)))
-    return title, typed, ContentsEntry(order, shown, is_typeset, is_empty, len(earlier))
+    return title, typed, ContentsEntry(order, shown, is_typeset, is_empty, len(earlier), is_answer)
 
 
 def choose_draft_title(

@@ -115,7 +115,10 @@ def _read_again(before: CaseSecrets, after: CaseSecrets, dry: DryRun) -> None:
 
 
 def _list_sought(register: Register) -> set[Entry]:
-    return {replace(entry, keep_for=(), name_for=(), report_name="") for entry in register.entries}
+    return {
+        replace(entry, keep_for=(), name_for=(), given_names=(), report_name="")
+        for entry in register.entries
+    }
 
 
 def _list_documents_at_stake(before: Register, after: Register, dry: DryRun) -> set[str]:

@@ -106,7 +106,7 @@ class CaseRules:
         if taken.from_all:
             # The policy hides what a person added from everybody, whatever its kind.
             span = span._replace(detector=BY_HAND)
-        return treatment(span, audience, self.register) is not Treatment.KEEP
+        return treatment(span, audience, self.register, taken.words) is not Treatment.KEEP
 
     def list_readers(self, row: Row, audiences: Iterable[Audience]) -> dict[Audience, Treatment]:
         """Return the audiences that still read some of a row once it is taken out.
@@ -217,7 +217,11 @@ class CaseRules:
         ``detected`` is what the detectors find in the text. A place inside the audience's own
         details is passed over, and so is "May" inside a date, unless it is hidden from all.
         """
-        own_details = [span for span in detected if is_own(span, audience, self.register)]
+        own_details = [
+            span
+            for span in detected
+            if is_own(span, audience, self.register, text[span.start : span.end])
+        ]
         dates = [span for span in detected if span.category in BY_RULES]
         found = []
         for taken, span in find_in_text(text, self.words.taken.every):

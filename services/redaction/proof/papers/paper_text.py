@@ -49,12 +49,14 @@ class PaperText:
 
     ``paragraphs`` are in order. Each of the ``footnotes`` begins with its number. ``footer`` is
     what stands before "2 of 9" at the foot of a page. ``language`` is a BCP 47 code.
+    Every page must have the ``marking``.
     """
 
     paragraphs: Sequence[Wording]
     footnotes: Sequence[Wording]
     footer: str
     language: str
+    marking: str = ""
 
 
 def find_difference(paper: PaperText, pdf: bytes) -> str | None:
@@ -154,12 +156,13 @@ class _Comparison:
                 yield entry.text
 
     def _compare_untagged(self) -> Iterator[str]:
-        """Outside the tags a page may have only its footer and one table's repeated headings."""
+        """Outside the tags a page has its marking, and at most a footer and a table's head."""
         heads: dict[int, str] = defaultdict(str)
         for found in self._paragraphs:
             if found.table_head is not None and found.kind != b"Note":
                 heads[found.table_head] += found.text
-        allowed = [self._count_letters(words) for words in ("", *heads.values())]
+        marking = self._count_letters(self._paper.marking)
+        allowed = [marking + self._count_letters(words) for words in ("", *heads.values())]
         pages = self._copy.untagged
         for number, text in enumerate(pages, 1):
             letters = self._count_letters(text)

@@ -15,7 +15,7 @@ from shared.domain.errors import Invalid
 
 _KEYS = word_set(
     "label kind role names dob addresses phones emails handles identifiers keep_for name_for "
-    "report_name died"
+    "report_name died given_names"
 )
 _TOP = frozenset({"case", "entries", "incident", "dates"})
 
@@ -58,8 +58,13 @@ def read_values(register_json: str, audience: str | None) -> Values:
         found = _values(index, entry)
         keeps = _texts(index, entry, "keep_for")
         named = audience in _texts(index, entry, "name_for")
+        given = entry.get("given_names") or {}
+        if not isinstance(given, dict):
+            raise _unreadable(index)
         for value in found:
             shown = audience in keeps or (named and value.kind == "name")
+            if audience in given and value.kind == "name":
+                shown = shown and value.text in _texts(index, given, str(audience))
             (kept if shown else hidden).append(value)
     return Values(tuple(hidden), tuple(kept))
 

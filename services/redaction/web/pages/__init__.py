@@ -32,7 +32,7 @@ def blueprint(
     pages = Blueprint("redaction", __name__, template_folder="../../templates")
     queue_page.add(pages, desk)
     board.add(pages, desk, find_names, others)
-    register.add(pages, desk)
+    register.add(pages, desk, others)
     people.add(pages, desk)
     words.add(pages, desk)
     review.add(pages, desk)

@@ -1,6 +1,6 @@
 """The page on which a manager chooses the names that a reviewer may know, and a reader agrees."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
@@ -41,6 +41,7 @@ class _Subject(NamedTuple):
     register: Register
     reviewer: str
     reviewer_name: str
+    doubted: Sequence[str]
 
 
 class _Line(NamedTuple):
@@ -77,12 +78,13 @@ def add(pages: Blueprint, desk: Desk, others: OtherServices) -> None:
     """Add the page and its two forms."""
 
     def open_subject(case: str, reviewer: str) -> _Subject:
-        appointed = others.find_returns(case).reviewers
+        returns = others.find_returns(case)
+        appointed = returns.reviewers
         if reviewer not in appointed:
             raise Conflict("names-not-offered", "Only an appointed reviewer can be given names.")
         open_index_key(case, desk.units, desk.vault)  # A case without documents has none yet.
         record, register = desk.register(case)
-        return _Subject(record, register, reviewer, appointed[reviewer])
+        return _Subject(record, register, reviewer, appointed[reviewer], returns.doubted_labels)
 
     @pages.get(_PAGE)
     @guarded(Action.REVIEWER_NAMES_SEE, get_case_target)
@@ -104,7 +106,7 @@ def add(pages: Blueprint, desk: Desk, others: OtherServices) -> None:
 def _load(desk: Desk, subject: _Subject) -> NameList:
     with desk.units() as uow:
         return name_lists.load_name_list(
-            subject.record.id, subject.reviewer, subject.register, uow, desk.vault
+            subject.record.id, subject.reviewer, subject.register, subject.doubted, uow, desk.vault
         )
 
 

@@ -12,7 +12,11 @@ from werkzeug.wrappers import Response
 
 from services.redaction.domain.names.labels import Telling, telling_labels
 from services.redaction.domain.recipients.policy import DATE_STYLES, PACK_READERS, date_style
-from services.redaction.domain.recipients.relative_names import keep_to_names, reads_name_only
+from services.redaction.domain.recipients.relative_names import (
+    keep_to_names,
+    list_unpicked,
+    reads_name_only,
+)
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register.entries import (
     CHILDREN,
@@ -31,6 +35,7 @@ from services.redaction.handlers.reading.register.report_names import list_real_
 from services.redaction.web import withdrawing
 from services.redaction.web.desk import Desk
 from services.redaction.web.named import audience_named
+from services.redaction.web.other_services import OtherServices, load_part
 from services.redaction.web.recipients import child_names
 from services.redaction.web.register import table as register_table
 from services.redaction.web.register.day_boxes import PARTS, day_boxes, typed_day
@@ -154,7 +159,7 @@ class DatesSchema(Schema):
     public = _style()
 
 
-def add(pages: Blueprint, desk: Desk) -> None:
+def add(pages: Blueprint, desk: Desk, others: OtherServices) -> None:
     """The register's routes."""
 
     @pages.get("/cases/<case>/register")
@@ -162,6 +167,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
     def register_page(case: str) -> str:
         record, register = desk.register(case)
         edit = may(Action.REGISTER_EDIT, Target(case=case))
+        returns = load_part(others.find_returns, case)
         return render_template(
             "redaction/register.html",
             record=record,
@@ -174,6 +180,8 @@ def add(pages: Blueprint, desk: Desk) -> None:
             dates=_dates_shown(register, record),
             unmatched=desk.unmatched(case, register),
             reads_name_only=reads_name_only,
+            unpicked=list_unpicked(register),
+            doubted=returns.doubted_labels if returns else (),
             readers=dict(_readers(register)),
         )
 
@@ -200,7 +208,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
         return redirect(url_for("redaction.register_page", case=case), 303)
 
     register_table.add(pages, desk)
-    child_names.add(pages, desk)
+    child_names.add(pages, desk, others)
     _removing(pages, desk)
     _importing(pages, desk)
     _dating(pages, desk)

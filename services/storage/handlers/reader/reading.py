@@ -72,6 +72,17 @@ class ReleaseView:
     """Gives, by edition, the pages of its original."""
     open_roles: Callable[[], Mapping[str, str] | None] = field(default=dict, compare=False)
     """Gives, by label, the roles that its audience may read; None while they are being checked."""
+    answers: frozenset[str] = frozenset()
+    """The editions that answer a subject access request, if it is without ``downloads``."""
+
+    def may_download(self, item: ReleaseItem) -> bool:
+        """Return whether downloads are allowed, or the recipient has a right to keep this file."""
+        return self.downloads or item.edition in self.answers
+
+    @property
+    def downloadable(self) -> list[ReleaseItem]:
+        """The files that may be downloaded, ``in_order``."""
+        return [item for item in self.in_order if self.may_download(item)]
 
     @property
     def for_family(self) -> bool:
@@ -268,6 +279,7 @@ def _view(release: Release, uow: UnitOfWork, now: datetime, only: Only = None) -
         release, downloads = replace(release, expires_at=left.until), left.downloads
         if not left.open and not recalled:
             release = replace(release, state=ReleaseState.RECALLED, recall_reason=RELATIVE_CLOSED)
+    answers = frozenset() if downloads else _find_answers(items, release.audience, uow)
     items, paused_items = _set_aside_stopped(items, release.audience, uow)
     is_open = is_readable(release, now) and not is_held
     awaits_conversion = is_open and has_conversion_failed(release.case, uow)
@@ -284,7 +296,15 @@ def _view(release: Release, uow: UnitOfWork, now: datetime, only: Only = None) -
         paused=is_held or awaits_conversion,
         awaits_conversion=awaits_conversion,
         paused_items=tuple(paused_items),
+        answers=answers,
     )
+
+
+def _find_answers(items: list[ReleaseItem], audience: str, uow: UnitOfWork) -> frozenset[str]:
+    if not audience.startswith(AudienceKind.FAMILY):
+        return frozenset()
+    editions = uow.find(EditionFact, id=[item.edition for item in items])
+    return frozenset(edition.id for edition in editions if edition.answers_request)
 
 
 def _set_aside_stopped(

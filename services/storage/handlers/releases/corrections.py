@@ -1,4 +1,8 @@
-"""Telling readers that a document was taken out to be corrected, and that it is back."""
+"""Telling professionals that a document was taken out to be corrected, and that it is back.
+
+A relative is told neither, by email or on a page. It would say that the copy which he has read
+showed something that he was not meant to know.
+"""
 
 from services.storage.domain.corrections import Correction
 from services.storage.domain.records import (
@@ -10,6 +14,7 @@ from services.storage.domain.records import (
     ReleaseItem,
 )
 from services.storage.domain.releases import is_readable
+from services.storage.handlers.releases.lifecycle import is_family
 from shared.contracts.envelope import Event
 from shared.domain.copies.closing_reasons import TOLD_TO_READERS
 from shared.ports.clock import Clock
@@ -19,7 +24,7 @@ from shared.ports.unit_of_work import UnitOfWork
 def begin(event: Event, uow: UnitOfWork, clock: Clock) -> None:
     """``edition.withdrawn``, before releases are settled: tell those who hold the edition."""
     body = event.body
-    if body["reason"] not in TOLD_TO_READERS:
+    if body["reason"] not in TOLD_TO_READERS or is_family(body["audience"]):
         return
     proved = uow.find(
         EditionFact, document=body["document"], audience=body["audience"], state=EditionState.PROVED

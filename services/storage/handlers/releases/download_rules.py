@@ -11,16 +11,16 @@ from shared.ports.vault import LogEntry
 
 DEFAULTS: dict[str, bool] = {
     AudienceKind.REVIEWER: True,
-    AudienceKind.FAMILY: True,
+    AudienceKind.FAMILY: False,
     AudienceKind.PARTNER: False,
     AudienceKind.PANEL: False,
 }
-"""By kind of audience. Programs rely on downloading a reviewer's and a relative's release."""
+"""By kind of audience. A relative's download cannot be taken back, and may be passed on."""
 _CHANGED = "release.downloads-changed"
 
 
 def allowed(release: Release, uow: UnitOfWork) -> bool:
-    """Whether its recipient may have the files."""
+    """Whether its recipient may have all the files. An answer to subject access needs no leave."""
     kind = release.audience.partition(":")[0]
     of_kind = f"{release.case}/{kind}"
     rules = {one.id: one.allowed for one in uow.find(DownloadRule, id=(release.id, of_kind))}

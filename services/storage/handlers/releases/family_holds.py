@@ -14,6 +14,7 @@ from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
 from shared.records.newest import keep_newest
+from shared.web.titles import titles_of
 
 
 def on_family_hold_changed(event: Event, uow: UnitOfWork, log: Log, clock: Clock) -> None:
@@ -60,13 +61,17 @@ def on_health_hold_changed(event: Event, uow: UnitOfWork, log: Log, clock: Clock
 
 def _settle_family(case: str, uow: UnitOfWork, log: Log, clock: Clock) -> None:
     theirs = [one for one in uow.find(Release, case=case) if is_family(one.audience)]
-    before = {one.id: _items(one, uow) for one in theirs}
+    before = {release.id: _list_references(release, uow) for release in theirs}
     settle(case, uow=uow, log=log, clock=clock)
     for release in theirs:
-        items = _items(release, uow)
-        if items > before[release.id] and is_readable(release, clock.now()):
+        # A copy that replaces another is no news. An email would have him compare the two.
+        has_new_document = bool(_list_references(release, uow) - before[release.id])
+        if has_new_document and is_readable(release, clock.now()):
+            items = uow.count(ReleaseItem, release=release.id, state=ItemState.ACTIVE)
             say_open(release, items, uow)
 
 
-def _items(release: Release, uow: UnitOfWork) -> int:
-    return uow.count(ReleaseItem, release=release.id, state=ItemState.ACTIVE)
+def _list_references(release: Release, uow: UnitOfWork) -> set[str]:
+    """Return the references of all that a release ever held. A new version keeps its reference."""
+    documents = {item.document for item in uow.find(ReleaseItem, release=release.id)}
+    return {title.reference or title.id for title in titles_of(documents, uow).values()}

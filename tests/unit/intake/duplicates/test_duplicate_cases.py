@@ -7,11 +7,14 @@ import pytest
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.handlers.case_records import Recording
+from services.intake.handlers.doubted_children import follow_handed_children
+from services.intake.handlers.register_people import on_people_listed
 from services.intake.handlers.requests.details import open_identity_sheet
 from services.intake.people.records import CaseMembership
 from services.intake.review.handlers.rapid_review.starting_text import suggest_sections
 from services.intake.review.handlers.start.case_details import load_case_details
 from shared.domain.access.policy import Role
+from tests.builders.intake.agency_requests import seal_register
 from tests.builders.intake.brought_in import (
     FINISHED,
     NOTIFIED,
@@ -344,6 +347,27 @@ def test_a_handed_over_child_is_offered_only_once_she_belongs(site, make_databas
         "contact": "The manager",
     }
     assert kept.tries("requests/new", sent).status_code == (303 if is_offered else 422)
+
+
+@pytest.mark.parametrize("is_changed_first", [False, True])
+def test_a_doubted_child_stays_doubted_when_her_entry_changes(
+    site, make_database, is_changed_first
+):
+    """Her name changes in one save and her label in the next, before or after the reopening."""
+    kept, wrong = close_into_unregistered_case(site, make_database)
+    if not is_changed_first:
+        reopen(wrong)
+    for version, label in enumerate(("Child B", "Child C"), 10):
+        with site.unit() as uow, follow_handed_children(kept.case, uow, site.desk):
+            entry = {"label": label, "role": "child", "names": ["Samuel Read"]}
+            on_people_listed(seal_register(site, kept.case, version, entry), uow)
+    if is_changed_first:
+        reopen(wrong)
+    assert site.find_returns(kept.case).doubted_labels == ("Child C",)
+
+    question = list_handed_over(kept)["Sam Reed"]
+    kept.sends("handed-over-answer", {"to": question, "belongs": "yes"})
+    assert site.find_returns(kept.case).doubted_labels == ()
 
 
 def test_an_agency_is_no_longer_told_of_a_child_whose_case_was_reopened(site, make_database):

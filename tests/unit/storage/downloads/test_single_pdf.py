@@ -35,6 +35,7 @@ def _bind(copy, digest=""):
 
 def test_a_download_opens_with_the_recipients_own_contents_and_key(site):
     """A program that does not ask for them gets the files that it always got."""
+    site.room.let_relatives_download()
     for person, has_sibling in (("per-reviewer", True), ("per-father", False)):
         who = Recipient(site, person)
         archive = zipfile.ZipFile(io.BytesIO(who.browser.get(f"{who.bundle}/all").data))
@@ -57,6 +58,7 @@ def test_a_download_opens_with_the_recipients_own_contents_and_key(site):
 )
 def test_a_downloads_key_explains_only_what_its_copies_have(site, sentence, explained):
     """It is the first page that a parent opens, and most parents read the real dates."""
+    site.room.let_relatives_download()
     edition = site.room.edition(
         "ed-3", "FAMILY:Father", document="doc-2", data=edition_of(sentence)
     )
@@ -74,6 +76,7 @@ def test_a_downloads_key_explains_only_what_its_copies_have(site, sentence, expl
 def test_the_single_pdf_has_each_page_numbered_and_a_parents_report_first(site):
     """With bookmarks and tags. It is refused where downloads are."""
     room = site.room
+    room.let_relatives_download()
     room.hear(
         "edition.proved",
         **room.edition("ed-3", "FAMILY:Father", document="doc-2", data=edition_of("Findings")),

@@ -172,6 +172,7 @@ def test_the_key_has_the_roles_and_places_of_the_labels_in_ones_own_copies(site:
     assert re.findall(r"P-0\d \w+, page \d", found) == ["P-01 Log, page 2", "P-02 Call, page 1"]
     assert reviewer.api("/search", words="[Child A]").json["total"] == 0
     assert [one["role"] for one in father.api("/labels").json["labels"]] == [""]
+    room.let_relatives_download()
     assert b"neighbour" not in father.api("/bundle").data + at_rest(room)
 
 

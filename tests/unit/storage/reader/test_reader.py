@@ -245,7 +245,7 @@ def test_a_relative_comes_back_to_their_place_in_text(site: Site):
 
 
 def test_a_release_says_whether_it_may_be_downloaded(site: Site):
-    """Allowed unless a manager says otherwise, for the case or for one release, on the log."""
+    """A manager says so, for the case or for one release, on the log. A relative starts without."""
     father, reviewer = Recipient(site, "per-father"), Recipient(site, "per-reviewer")
 
     def statuses(who: Recipient) -> set[int]:
@@ -254,9 +254,11 @@ def test_a_release_says_whether_it_may_be_downloaded(site: Site):
             one.status_code for one in (*pages, who.api("/bundle"), who.api(f"/files/{who.item}"))
         }
 
-    assert statuses(father) == {200}
+    assert (statuses(father), statuses(reviewer)) == ({403}, {200})
     manager, form = Recipient(site, "per-reviewer"), "/cases/case-1/downloads"
     manager.browser, manager.headers = site.client("per-manager"), site.bearer("per-manager")
+    assert manager.post(form, form, kinds=["REVIEWER", "FAMILY"]).status_code == 303
+    assert statuses(father) == {200}
     assert manager.post(form, form, kinds="REVIEWER").status_code == 303
     assert (statuses(father), statuses(reviewer)) == ({403}, {200})
     assert "Download" not in father.browser.get(father.bundle).text
@@ -269,7 +271,7 @@ def test_a_release_says_whether_it_may_be_downloaded(site: Site):
         under_way.get_data()
     with site.room.units() as uow:
         changes = uow.find(LogLeaf, entry_kind="release.downloads-changed")
-    assert [json.loads(one.body)["facts"]["allowed"] for one in changes] == ["no", "no"]
+    assert [json.loads(one.body)["facts"]["allowed"] for one in changes] == ["yes", "no", "no"]
 
 
 def test_the_rule_for_a_case_names_the_people_whom_it_does_not_reach(site: Site):

@@ -16,6 +16,8 @@ def test_she_downloads_only_while_he_may(room: Room):
     """Whatever her own rule says."""
     pair = Pair(room)
     pair.desk.allow_downloads(pair.hers, "per-m", allow=True)
+    assert pair.refuse_download() == "download-not-allowed"
+    pair.desk.allow_downloads(pair.his, "per-m", allow=True)
     assert pair.ask_for_chronology().downloads
     pair.desk.allow_downloads(pair.his, "per-m", allow=False)
     assert pair.refuse_download() == "download-not-allowed"

@@ -1,5 +1,7 @@
 """Readers are told when a document leaves their release to be corrected, and when it is back."""
 
+from dataclasses import replace
+
 import pytest
 
 from services.notification.domain.templates import names
@@ -49,3 +51,32 @@ def test_what_is_taken_back_for_good_is_not_said_to_come_back(opened: Room):
     opened.sent()
     opened.hear("document.withdrawn", document="doc-1", reason="wrong-child", person="per-u")
     assert (told(opened), away(opened)) == ([], [0, 0])
+
+
+HERS = {"edition": "ed-m", "document": "doc-1", "audience": "FAMILY:Mother"}
+
+
+def test_a_relative_is_neither_told_of_a_correction_nor_promised_an_email(opened: Room):
+    """Word of a correction would send her back to the copy that showed too much."""
+    opened.hear("edition.withdrawn", **HERS, reason="register-changed")
+    assert (opened.sent(), away(opened)) == ([], [0, 0])
+    opened.hear("edition.proved", **opened.edition("ed-n", "FAMILY:Mother", data=b"n"))
+    assert opened.sent() == []
+
+
+@pytest.mark.parametrize(
+    ("document", "reference", "is_told"),
+    [("doc-1", "H-01", False), ("doc-2", "H-01", False), ("doc-2", "H-02", True)],
+)
+def test_the_end_of_a_hold_announces_no_replacement(opened: Room, document, reference, is_told):
+    """Neither a new copy of the same document nor a new version is news. Another document is."""
+    opened.hear("document.named", document="doc-1", reference="H-01", purpose="health", audience="")
+    opened.hear(
+        "document.named", document=document, reference=reference, purpose="health", audience=""
+    )
+    held = opened.hear("family-hold.changed", held=True)
+    opened.hear("edition.withdrawn", **HERS, reason="more-taken-out")
+    replacement = opened.edition("ed-n", "FAMILY:Mother", document=document, data=b"n")
+    opened.hear("edition.proved", **replacement)
+    opened.repeat(replace(held, sequence=held.sequence + 1, body={"held": False}))
+    assert [event for event, _ in opened.sent()] == ["release.opened"] * is_told

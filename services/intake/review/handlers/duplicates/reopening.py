@@ -9,6 +9,7 @@ from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.deadlines.facts import ClockFact
 from services.intake.handlers.case_records import Kind, Recording, add_record, holding, values_of
 from services.intake.handlers.deadlines import REASON, load_facts
+from services.intake.handlers.doubted_children import follow_handed_children
 from services.intake.notices import send_notice
 from services.intake.people.handlers import directory
 from services.intake.people.records import CaseMembership
@@ -123,14 +124,15 @@ def _remove_copies(
     # The copies are deleted, because every page and export also shows a record that was replaced.
     # The referral itself is still in its own case.
     copied = _read_children(copies, holder)
-    for copy in copies:
-        holder.uow.remove(CaseRecord, copy.id)
-    known = _list_own_children(copies[0].recorded_at, holder)
     children: list[PersonDetails] = []
-    for child in copied:
-        if not any(_is_same_child(child, other) for other in (*known, *children)):
-            children.append(child)
-            ask_about_child(child, duplicate, holder)
+    with follow_handed_children(holder.case, holder.uow, holder.desk):
+        for copy in copies:
+            holder.uow.remove(CaseRecord, copy.id)
+        known = _list_own_children(copies[0].recorded_at, holder)
+        for child in copied:
+            if not any(_is_same_child(child, other) for other in (*known, *children)):
+                children.append(child)
+                ask_about_child(child, duplicate, holder)
     for fact in dates:
         ask_about_date(fact, duplicate, holder)
     if children or dates:

@@ -49,22 +49,32 @@ class LabelKey:
         return self.abbreviate(item.text) if item.label and form != WHOLE else item.text
 
     def lay_out(
-        self, written: Collection[str], width: float, size: float, measure: Callable[[str], float]
+        self,
+        written: Collection[str],
+        width: float,
+        size: float,
+        measure: Callable[[str], float],
+        marking: str = "",
     ) -> tuple[list[KeyWord], float]:
         """Return the key to the letters that were ``written``, and the height that it needs.
 
-        It goes below the page, which grows by that height: no margin is sure to be free.
+        It goes below the page, which grows by that height: no margin is sure to be free. The
+        copy's ``marking`` goes first.
         """
         entries = [
             [letter, "=", *label.split()]
             for label, letter in self._letters.items()
             if letter in written
         ]
+        if entries:
+            entries.insert(0, [KEY_HEADING])
+        if marking:
+            entries.insert(0, [marking])
         if not entries:
             return [], 0.0
         left, right = _MARGIN * width, (1 - _MARGIN) * width
         x, base, words = left, _LINE * size, []
-        for entry in ([KEY_HEADING], *entries):
+        for entry in entries:
             whole = sum(measure(text) + _SPACE * size for text in entry)
             for number, text in enumerate(entry):
                 needed = measure(text) if number else whole

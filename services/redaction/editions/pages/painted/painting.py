@@ -51,6 +51,7 @@ def paint_pages(
     is_figure: bool = False,
     skipped: Collection[int] = (),
     chosen_areas: Sequence[Region] | None = None,
+    marking: str = "",
 ) -> Iterator[tuple[Page, Canvas, list[list[Placed]]]]:
     """Each page but the ``skipped`` with its finished picture, and its text layer by paragraph.
 
@@ -74,7 +75,8 @@ def paint_pages(
             areas = [area for area in chosen_areas if area.page == painter.page.number]
             erase_outside(painter.canvas, [locate_region(area, painter.dpi) for area in areas])
         in_figure = painter.page.width * _IN_FIGURE if is_figure else 0
-        _add_key(painter, round(max(KEY_SIZE, in_figure, measure_large_writing(painter.page))))
+        key_size = round(max(KEY_SIZE, in_figure, measure_large_writing(painter.page)))
+        _add_key(painter, key_size, marking)
         placed.sort(key=attrgetter("at"))
         said = placed[:1] + [b for a, b in pairwise(placed) if not a.text == b.text == HANDWRITING]
         paragraphs = groupby(said, lambda one: bisect_right(starts, one.at))
@@ -183,8 +185,8 @@ def _label_cover(painter: PagePainter, region: Region) -> Placed:
     return Placed(label, x0, y0, x1, min(y1, y0 + LEGIBLE), at)
 
 
-def _add_key(painter: PagePainter, size: float) -> None:
-    """Write the key to the letters that stand for labels below the page."""
+def _add_key(painter: PagePainter, size: float, marking: str) -> None:
+    """Write the marking, and the key to the letters that stand for labels, below the page."""
     canvas, page = painter.canvas, painter.page
     written = {text for _, text in canvas.list_changes(page.number).written}
 
@@ -195,7 +197,7 @@ def _add_key(painter: PagePainter, size: float) -> None:
     def measure(text: str) -> float:
         return draw(text, is_letter=text in written).width / canvas.scale
 
-    words, height = painter.key.lay_out(written, page.width, size, measure)
+    words, height = painter.key.lay_out(written, page.width, size, measure, marking)
     if not words:
         return
     bottom = canvas.image.height

@@ -23,7 +23,9 @@ def make_blank_ground() -> EncodedImage:
     return encode_image(Image.new("L", (8, 8), 255))
 
 
-def set_closing_pages(paragraphs: Sequence[Sequence[apply.Piece]]) -> list[TypedContent]:
+def set_closing_pages(
+    paragraphs: Sequence[Sequence[apply.Piece]], marking: str = ""
+) -> list[TypedContent]:
     """Return A4 pages with these paragraphs. Raises NotTypeset if the fonts lack a letter."""
     width, height = A4
     # Each paragraph is a block of its own, at the place that is its number.
@@ -44,6 +46,11 @@ def set_closing_pages(paragraphs: Sequence[Sequence[apply.Piece]]) -> list[Typed
             else:
                 pages[-1].pieces.append(piece)
             x += measure(text, face, _SIZE)
+    if marking:
+        end = _MARGIN + measure(marking, PLAIN_FACE, _SIZE)
+        at_foot = Piece(f"{marking} ", _MARGIN, end, height - _MARGIN / 2, _SIZE, 0, PLAIN_FACE)
+        for page in pages:
+            page.artifacts.append(at_foot)
     return [write_content(page, blocks, A4) for page in pages]
 
 

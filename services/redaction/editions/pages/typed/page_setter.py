@@ -72,10 +72,11 @@ class PageSetter:
         grounds: GroundsOfFile,
         regions: Sequence[Region],
         chosen_areas: Sequence[Region] | None,
+        marking: str = "",
     ) -> None:
         self._reading, self._replacements, self._grounds = reading, replacements, grounds
         self._regions = spare_words(reading, replacements, regions, grounds)
-        self._chosen_areas = chosen_areas
+        self._chosen_areas, self._marking = chosen_areas, marking
         self._segmenter = Segmenter(reading, replacements, self._regions)
         self._pictures: dict[str, BuiltPage] = {}
         self._last_grey: tuple[int, Image.Image, float] | None = None
@@ -132,7 +133,7 @@ class PageSetter:
             made.add_invisible(word)
         written = {piece.text for piece in made.artifacts}
         written.update(text for _, text in (picture.changes.written if picture else ()))
-        foot = _add_key(page, key, written, made)
+        foot = _add_key(page, key, written, made, self._marking)
         return write_content(made, self._reading.blocks, (page.width, page.height), foot), picture
 
     def _open_grey(self, page: Page) -> tuple[Image.Image, float]:
@@ -283,10 +284,12 @@ def _find_free_stretch(region: Region, right: float, made: Type) -> tuple[float,
     return max([*stretches, (start, right)], key=lambda stretch: stretch[1] - stretch[0])
 
 
-def _add_key(page: Page, key: LabelKey, written: Collection[str], made: Type) -> float:
-    """Set the key to a page's letters below it; return the height that this adds."""
+def _add_key(
+    page: Page, key: LabelKey, written: Collection[str], made: Type, marking: str
+) -> float:
+    """Set the marking and the key to a page's letters below it; return the height that they add."""
     measure_word = partial(measure, face=PLAIN_FACE, size=KEY_SIZE)
-    words, height = key.lay_out(written, page.width, KEY_SIZE, measure_word)
+    words, height = key.lay_out(written, page.width, KEY_SIZE, measure_word, marking)
     for word in words:
         end, base = word.x + measure_word(word.text), page.height + word.base
         piece = Piece(f"{word.text} ", word.x, end, base, KEY_SIZE, page.end, PLAIN_FACE)

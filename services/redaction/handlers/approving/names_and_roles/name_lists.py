@@ -66,21 +66,38 @@ class NameList:
 
 
 def load_name_list(
-    case: str, reviewer: str, register: Register, uow: UnitOfWork, vault: Vault
+    case: str,
+    reviewer: str,
+    register: Register,
+    doubted: Collection[str],
+    uow: UnitOfWork,
+    vault: Vault,
 ) -> NameList:
-    """Return a reviewer's list. Raises Conflict ``names-not-offered`` if she can have none."""
+    """Return a reviewer's list. Raises Conflict ``names-not-offered`` if she can have none.
+
+    ``doubted`` are the labels of children who may belong to another case. Of those, only a name
+    that she reads already is listed, so that it can be taken away.
+    """
     memberships = [key for key, person in list_reviewers(case, uow).items() if person == reviewer]
     if not memberships:
         raise Conflict("names-not-offered", "This reviewer cannot be given names.")
     # The secrets are read first, so that a new one cannot be agreed to without its warning.
     secrets = list_reviewers_secrets(case, uow)
     loaded = load_terms(case, uow, vault, entries=[entry.label for entry in register.entries])
+    choices = uow.find(NameChoice, case=case, membership=memberships, order_by="id")
+    agreed = {choice.name_key for choice in choices if choice.agreed_by}
+    offers = []
+    for offer in list_offers(register, loaded, uow, vault):
+        if offer.label not in doubted:
+            offers.append(offer)
+        elif read := {key: name for key, name in offer.names.items() if key in agreed}:
+            offers.append(replace(offer, names=read))
     return NameList(
         case=case,
         membership=memberships[0],
         reviewer=reviewer,
-        offers=list_offers(register, loaded, uow, vault),
-        choices=uow.find(NameChoice, case=case, membership=memberships, order_by="id"),
+        offers=offers,
+        choices=choices,
         secrets=secrets,
     )
 

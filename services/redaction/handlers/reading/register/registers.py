@@ -9,6 +9,7 @@ from datetime import datetime
 from services.redaction.domain.marks.decisions import fingerprint, is_given
 from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.names.person_labels import make_way
+from services.redaction.domain.recipients.relative_names import limit_given_names
 from services.redaction.domain.records import CaseRegister, Edition, Proposal
 from services.redaction.domain.register.entries import (
     EntryKind,
@@ -507,6 +508,7 @@ def checked_register(
         )
     check_relatives(register, before)
     check_labels(register, before)
+    register = limit_given_names(register, before)
     theirs = before.entries[record.entries :]
     if not theirs:
         return register

@@ -371,7 +371,7 @@ class DocumentToday:
         unsure = {
             (mark.start, mark.end) for mark in marks if matches_register(mark) and in_doubt(mark)
         }
-        questions = {}
+        text, questions = self._open_reading(item).text, {}
         for recipient, risks in self._questions.ask_about_file(item, marks, readers):
             audience = recipient.audience
             questions[audience] = [self._describe_risk(risk, audience, unsure) for risk in risks]
@@ -380,7 +380,8 @@ class DocumentToday:
                 questions[audience] += self._list_taken_back_in_request(item, audience)
             for mark in undecided:
                 # A mark that this reader may read either way is no question about her copy.
-                if treatment(span_of(mark), audience, self._register) is not Treatment.KEEP:
+                words = text[mark.start : mark.end]
+                if treatment(span_of(mark), audience, self._register, words) is not Treatment.KEEP:
                     questions[audience].append(_describe_undecided(mark))
         return questions
 

@@ -237,6 +237,8 @@ class _StartingStates:
         if self.as_written is not None and is_ordinary_date(mark):
             return mark.id not in self.as_written
         span, register = span_of(mark), self.file.register
+        words = self.file.text[mark.start : mark.end]
         return any(
-            treatment(span, reader, register) is not Treatment.KEEP for reader in self.readers
+            treatment(span, reader, register, words) is not Treatment.KEEP
+            for reader in self.readers
         )

@@ -16,7 +16,14 @@ from services.redaction.engine.proving.grounds import Grounds
 from shared.pdf.fonts import FONT_FILES
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
-from tests.builders.editions.typed import NAME, REVIEWER, Source, list_ways, type_pages
+from tests.builders.editions.typed import (
+    NAME,
+    REVIEWER,
+    Source,
+    extract_strings,
+    list_ways,
+    type_pages,
+)
 from tests.servers import program
 
 pytestmark = pytest.mark.slow
@@ -168,3 +175,23 @@ def test_a_drawing_among_the_type_is_stopped(letter, monkeypatch):
     stroke = b"40 60 m 60 80 l S\n"
     monkeypatch.setattr(writer._Pen, "fill", lambda pen, bar: real(pen, bar) + stroke)
     assert list_reasons(letter, letter.want(regions=[BOX])) == {"ink-added"}
+
+
+@pytest.mark.parametrize("way", ["type", "painted"])
+def test_every_page_of_a_marked_copy_has_the_marking_and_is_proved(way):
+    """A report that keeps its printed pages is marked below each, and on its closing page."""
+    source = Source.read(type_pages(lambda page: page.drawString(40, 200, f"{NAME} came.")))
+    source.grounds.read(source.reading)
+    if way == "painted":
+        source.grounds = None
+    wanted = source.want(marking="Confidential", held_back=["1"])
+    with pipeline.Witness() as witness:
+        copy = source.build(wanted, witness)
+        report = pipeline.prove("copy.pdf", copy, wanted.register, REVIEWER, (), witness)
+        claims = witness.describe()["changes"]
+    assert list_ways(copy) == [way, way]
+    assert report.findings == ()
+    if way == "type":
+        assert all("Confidential" in extract_strings(copy, number) for number in (0, 1))
+    else:
+        assert [repr(page["written"]).count("Confidential") for page in claims] == [1, 1]

@@ -40,6 +40,7 @@ def site(make_database, clock) -> Site:
         readings.on_document_accepted, units=made.units, vault=made.vault, read=made.read,
         detect=DETECT,
     )  # fmt: skip
+    made.connect_intake()
     made.open_case()
     return made
 

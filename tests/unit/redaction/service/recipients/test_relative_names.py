@@ -9,14 +9,18 @@ import pytest
 from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.recipients.policy import replacements
 from services.redaction.domain.recipients.relative_names import NameAccess, find_access, set_names
-from services.redaction.domain.records import EditionState
-from services.redaction.domain.register.entries import load_register
+from services.redaction.domain.records import CaseRegister, EditionState
+from services.redaction.domain.register.entries import Register, load_register
 from services.redaction.domain.register_changes.rows import Row, with_rows
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
+from services.redaction.engine.copies import pipeline
 from services.redaction.engine.detection.verifier_matches import DETECT
 from services.redaction.handlers.reading import readings
+from services.redaction.handlers.reading.register import registers
 from shared.domain.copies.audience import Audience
+from shared.ports.vault import Actor
 from tests.builders.redaction.copies import read
+from tests.builders.redaction.older_cases import convert, mark_as_older
 from tests.builders.redaction.room import CASE
 from tests.builders.redaction.site import APPROVER, MANAGER, Browser, Site, make_site
 
@@ -48,6 +52,7 @@ def site(make_database, clock) -> Site:
         read=made.read,
         detect=DETECT,
     )
+    made.connect_intake()
     made.open_case()
     made.register(REGISTER)
     made.work()
@@ -74,24 +79,35 @@ def list_hidden_fields(page: str) -> dict[str, list[str]]:
     return fields
 
 
-def choose(manager: Browser, path: str, *labels: str, status: int = 303) -> str:
-    """Open a relative's page, and save it with these labels ticked."""
-    fields = list_hidden_fields(manager.get(path))
+def choose(
+    manager: Browser, path: str, *labels: str, name: str = "Amelia", status: int = 303
+) -> str:
+    """Open a relative's page, and save it with these labels ticked, and this name of the child."""
+    page = manager.get(path)
+    fields = list_hidden_fields(page)
+    for field in lxml.html.fromstring(page).xpath("//input[@value=$name]/@name", name=name):
+        fields[field] = [name]
     return manager.post(path, path, status, shown=list(labels), **fields)
 
 
 def test_the_page_says_what_the_policy_gives_and_offers_no_more(site: Site):
-    """Only the register ticks a box, and neither another father nor a professional has one."""
+    """Only the register ticks a box, and a professional has none."""
     manager = site.browser(MANAGER)
     mothers, fathers = manager.get(MOTHERS), manager.get(FATHERS)
     assert list_ticked(mothers) == []
     assert "always reads their own name: Becky" in mothers
     assert "Amelia; Millie" in mothers
-    offered = {"Child A": False, "Sibling 1": True, "Mother": False, "Aunt": False}
+    offered = {
+        "Child A": False,
+        "Sibling 1": True,
+        "Mother": False,
+        "Father 2": False,
+        "Aunt": False,
+    }
     assert list_boxes(fathers) == offered
     assert "also reads this entry\u2019s other details" in fathers
-    assert "these people here: Father 2; Key Worker." in fathers
-    for label in ("Father 2", "Key Worker", "Father 1", "Nobody"):
+    assert "these people here: Key Worker." in fathers
+    for label in ("Key Worker", "Father 1", "Nobody"):
         assert "Saved" not in choose(manager, FATHERS, "Aunt", label, status=422)
     assert list_boxes(manager.get(FATHERS)) == offered
     choose_for_stranger = f"{NAMES}?relative=Key+Worker"
@@ -166,7 +182,7 @@ def test_a_stale_choice_is_refused_and_shown_again(site: Site):
 )
 def test_correcting_a_role_does_not_turn_a_name_into_details(site: Site, role, access):
     """Neither the table nor the entry's form gives the mother the number of a ticked adult."""
-    ticked = set_names(load_register(json.dumps(REGISTER)), MOTHER, ["Aunt"])
+    ticked = set_names(load_register(json.dumps(REGISTER)), MOTHER, {"Aunt": "Lorraine"})
     shown = {"label": "Aunt", "role": "relative"}
     corrected, wrong = with_rows(ticked, [Row(shown | {"role": role}, shown)])
     assert not wrong
@@ -183,7 +199,7 @@ def test_correcting_a_role_does_not_turn_a_name_into_details(site: Site, role, a
 
 def test_words_redacted_by_hand_are_not_shown_with_an_adults_name():
     """What an officer hid under the aunt's label may be more than her name."""
-    register = set_names(load_register(json.dumps(REGISTER)), MOTHER, ["Aunt"])
+    register = set_names(load_register(json.dumps(REGISTER)), MOTHER, {"Aunt": "Lorraine"})
     text = "the woman at the refuge in Elland"
     span = Span(0, len(text), Category.PERSON, "Aunt", Reason.DIRECT_ID, BY_HAND, 1.0, "Aunt")
     written = replacements(text, [span], MOTHER, register, Labeller())
@@ -195,3 +211,133 @@ def test_a_name_on_the_page_stays_text(site: Site):
     entry = {"label": "Lodger", "kind": "person", "names": ["Jo <i>Quill"]}
     site.register({"entries": [*REGISTER["entries"], entry]})
     assert "Jo &lt;i&gt;Quill" in site.browser(MANAGER).get(MOTHERS)
+
+
+# --- one name -------------------------------------------------------------------------------------
+BIRTH_NAME, ADOPTIVE_NAME = "Amelia Rose Okafor", "Poppy Hartley"
+ADOPTION = (
+    b"Amelia Rose Okafor was seen. Amelia's coat says Okafor. Poppy Hartley is well. "
+    b"The school has Amelia Hartley on its roll, and calls her Poppy."
+)
+FATHER = "FAMILY:Father 1"
+
+
+def register_child(site: Site, *names: str, **more: object) -> None:
+    """Save the register as a program does that knows nothing of ``given_names``."""
+    child, *others = REGISTER["entries"]
+    site.register({"entries": [child | {"names": names} | more, *others]})
+    site.work()
+
+
+def open_register(site: Site) -> Register:
+    """Return the register in force."""
+    with site.units() as uow:
+        record = uow.get(CaseRegister, CASE)
+    return registers.open_register(record, site.vault, Actor(MANAGER, "test")).register
+
+
+def share_with_father(site: Site) -> str:
+    """Return the words of his copy of the adoption's record."""
+    site.accept("doc-1", ADOPTION)
+    site.through("doc-1", FATHER)
+    return " ".join(read(site, "doc-1", FATHER).split())
+
+
+def check_only_birth_name(copy: str) -> None:
+    """He reads the one name, whole and in its parts."""
+    assert "Amelia Rose Okafor was seen. Amelia's coat says Okafor." in copy.replace("\u2019", "'")
+    assert "Poppy" not in copy
+    assert "Hartley" not in copy
+
+
+@pytest.mark.parametrize("picked", [BIRTH_NAME, "Amelia"])
+def test_a_tick_gives_the_picked_name_and_the_verifier_agrees(make_database, clock, picked):
+    """She must pick one of several. The real verifier passes a hidden name's shared words."""
+    site = make_site(make_database, clock, really_prove=True)
+    site.consumers["document.accepted"] = partial(
+        readings.on_document_accepted, units=site.units, vault=site.vault, read=site.read,
+        detect=DETECT,
+    )  # fmt: skip
+    site.connect_intake()
+    site.open_case()
+    register_child(site, BIRTH_NAME, "Amelia", ADOPTIVE_NAME)
+    manager = site.browser(MANAGER)
+    refused = choose(manager, FATHERS, "Child A", name="Nobody", status=422)
+    assert "Choose which name to show for Child A" in refused
+    choose(manager, FATHERS, "Child A", name=picked)
+    site.work()
+
+    copy = share_with_father(site)
+
+    if picked == BIRTH_NAME:
+        check_only_birth_name(copy)
+    else:
+        assert "Amelia" in copy
+        assert not any(word in copy for word in ("Rose", "Okafor", "Poppy", "Hartley"))
+    register = open_register(site)
+    report = pipeline.prove("copy.txt", b"She is Poppy Hartley.", register, Audience.parse(FATHER))
+    assert not report.clean
+
+
+@pytest.mark.parametrize("tick", ["name_for", "keep_for"])
+@pytest.mark.parametrize("is_older", [False, True])
+def test_a_name_that_is_added_later_is_hidden(site: Site, monkeypatch, tick, is_older):
+    """Also under a tick of an earlier release, and where he reads the child's other details."""
+    with monkeypatch.context() as earlier_release:
+        if is_older:
+            earlier_release.setattr(registers, "limit_given_names", lambda register, _: register)
+        register_child(site, BIRTH_NAME, **{tick: [FATHER]})
+    register_child(site, BIRTH_NAME, ADOPTIVE_NAME, **{tick: [FATHER]})
+
+    check_only_birth_name(share_with_father(site))
+    assert "Choose the name that" not in site.browser(MANAGER).get(REGISTER_PAGE)
+
+
+def test_an_older_tick_keeps_its_names_and_the_manager_is_asked(site: Site, monkeypatch):
+    """His copy stays open through the upgrade and a save. Her answer closes it."""
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(registers, "limit_given_names", lambda register, _: register)
+        register_child(site, BIRTH_NAME, ADOPTIVE_NAME, name_for=[FATHER])
+    assert ADOPTIVE_NAME in share_with_father(site)
+    with site.units() as uow:
+        mark_as_older(CASE, uow)
+        uow.commit()
+    convert(site)
+    assert site.sent("names.unpicked") == [{"ticks": 1}]
+    register_child(site, BIRTH_NAME, ADOPTIVE_NAME, name_for=[FATHER], phones=["07700 900001"])
+    assert ADOPTIVE_NAME in read(site, "doc-1", FATHER)
+
+    manager, question = site.browser(MANAGER), "Choose the name that Father 1 reads for Child A"
+    assert question in manager.get(REGISTER_PAGE)
+    warning = choose(manager, FATHERS, "Child A", name=BIRTH_NAME, status=200)
+    manager.post(FATHERS, FATHERS, **list_hidden_fields(warning))
+    assert site.editions("doc-1", EditionState.PROVED) == []
+    assert question not in manager.get(REGISTER_PAGE)
+
+
+def test_a_programs_tick_for_several_names_gives_none_until_one_is_picked(site: Site):
+    """Either may be the adoptive name."""
+    register_child(site, BIRTH_NAME, ADOPTIVE_NAME, name_for=[FATHER])
+    copy = share_with_father(site)
+    assert not any(word in copy for word in ("Amelia", "Poppy"))
+    assert "Choose the name that Father 1 reads for Child A" in site.browser(MANAGER).get(NAMES)
+
+
+def test_a_father_reads_anothers_name_only_once_it_is_picked(site: Site):
+    """The register's ``keep_for`` never gave it, so it does not begin to."""
+    father = Audience.parse(FATHER)
+    assert find_access(open_register(site).entry("Father 2"), father) is NameAccess.HIDDEN
+    choose(site.browser(MANAGER), FATHERS, "Father 2")
+    assert find_access(open_register(site).entry("Father 2"), father) is NameAccess.NAME_ONLY
+
+
+def test_a_child_who_may_belong_to_another_case_is_marked_and_not_offered(site: Site):
+    """A tick that was made before the doubt can still be taken away."""
+    manager = site.browser(MANAGER)
+    choose(manager, MOTHERS, "Child A")
+    site.connect_intake("Child A")
+
+    assert manager.get(REGISTER_PAGE).count("may belong to another case") == 1
+    assert "Amelia" not in manager.get(FATHERS)
+    choose(manager, FATHERS, "Child A", status=422)
+    assert "Child A" not in list_boxes(choose(manager, MOTHERS))
