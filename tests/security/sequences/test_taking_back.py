@@ -8,8 +8,9 @@ from hashlib import blake2b
 import docx
 import pytest
 
+from services.redaction.domain.case_table.terms import derive_id
 from services.redaction.domain.passages.selection_records import LeftOutSentences
-from services.redaction.domain.records import Edition, EditionState
+from services.redaction.domain.records import CaseRegister, Edition, EditionState, Review
 from services.redaction.handlers.documents.register.stored_register import open_salt
 from services.redaction.handlers.rules.passages.left_out import load_left_out
 from shared.contracts.marks import LIKE_WITHHELD
@@ -188,7 +189,7 @@ def test_the_second_reader_is_brought_to_a_quotation_in_the_same_record(case):
 
 @pytest.mark.parametrize("words", [HERS, "She is pregnant."])
 def test_his_earlier_copy_closes_while_his_request_is_open(case, words):
-    """Also for a passage that is too short to be known again by its words."""
+    """Also for a short passage."""
     _send_on(case, "note", f"{MEETING}\n\n{words}\n\n{RENT}")
     give(case, "note", MEETING, words)
     _set_request(case, is_open=True)
@@ -340,3 +341,88 @@ def test_a_repeat_leaves_open_a_subject_access_answer_that_was_given(case, is_an
         rows = case.ask("officer", "GET", f"/cases/{case.id}/board")["documents"]
         assert "question" not in {row["stage"] for row in rows}
         assert "termination" in case.read("third")
+
+
+PLAN = "she plans to leave him in the summer holidays and take the children to her sister in Wales"
+
+
+@pytest.mark.parametrize(
+    ("taken_back", "repeated"),
+    [
+        ("Mum is pregnant.", "The school heard that mum is pregnant again."),
+        ("Carys Pugh is pregnant.", "Carys is pregnant."),
+        (f"At clinic it emerged that {PLAN} for good.", f"A teacher heard {PLAN}, if she can."),
+        (HERS, "We know that Mum had a termination in the spring and told nobody at all."),
+    ],
+)
+def test_taking_back_finds_a_short_passage_and_shared_wording(case, taken_back, repeated):
+    """A record that only shares a phrase stays open."""
+    _give(case, "note", MEETING, taken_back)
+    _give(case, "letter", SCHOOL, repeated)
+    _give(case, "other", "The clinic is shut in the summer holidays and in the spring.")
+
+    _leave_out(case, "note", taken_back)
+
+    assert case.read("letter") == ""
+    assert "shut" in case.read("other")
+    reader = Checking(case, "letter")
+    assert "Taken back from Father in H-01" in reader.text
+    reader.leave_out(repeated).confirm_all()
+    assert "head teacher" in case.read("letter")
+
+
+def test_an_answer_about_shared_wording_does_not_cover_other_words(case):
+    """One may be harmless where the other is not. The same words take one answer."""
+    _give(case, "note", MEETING, f"At clinic it emerged that {PLAN} for good.")
+    harmless = "Staff are to take the children to her sister in Wales for good behaviour."
+    _give(case, "letter", SCHOOL, harmless)
+    _give(case, "twin", RENT, harmless)
+    _give(case, "third", CLINIC, f"A teacher heard {PLAN}, if she can.")
+    _leave_out(case, "note", "emerged")
+
+    _give_reason(case, "letter")
+
+    assert case.list_questions("twin", "father") == []
+    assert len(case.list_questions("third", "father")) == 1
+
+
+def test_a_passage_of_two_words_is_only_pointed_out(case):
+    """The officer is told where he reads it, and is stopped at it in the next record."""
+    _give(case, "note", MEETING, "Pregnant again.")
+    _give(case, "letter", SCHOOL, "She may be pregnant again.")
+
+    officer = _leave_out(case, "note", "Pregnant")
+
+    assert "H-02" in officer.text.partition("can already read")[2]
+    assert "pregnant" in case.read("letter")
+    assert case.check_text("Is she pregnant again?") == []
+    _send_on(case, "third", "Her sister is pregnant again.")
+    assert "The same words" in Choosing(case, "third").text
+
+
+def test_a_short_passage_that_is_left_out_is_known_again(case):
+    """A line that is only a date or a name says nothing where it stands again."""
+    _send_on(case, "note", f"{MEETING}\n\nMum is pregnant.\n\n12 March 2024\n\nMrs Carys Pugh")
+    give(case, "note", "on time")
+    _send_on(case, "paper-report", "Mum is pregnant, Mrs Carys Pugh said on 12 March 2024.")
+
+    sources = [question["source"] for question in case.list_questions("paper-report", "father")]
+    assert sum(source.startswith("Left out for Father") for source in sources) == 1
+
+
+def test_what_release_0_7_0_took_back_is_sought_by_its_wording_too(case):
+    """That release kept only the hashes of whole sentences."""
+    _give(case, "note", MEETING, f"At clinic it emerged that {PLAN} for good.")
+    _leave_out(case, "note", "emerged")
+    with case.exchange.units() as uow:
+        [stored] = uow.find(LeftOutSentences, case=case.id)
+        review = uow.get(Review, stored.document)
+        labels_version = uow.get(CaseRegister, case.id).labels_version
+        stamp = derive_id(labels_version, review.register_version, str(review.submitted_at))
+        uow.save(replace(stored, taken_back_passages=None, labels_stamp=stamp))
+        uow.commit()
+
+    _send_on(case, "paper-report", f"A teacher heard {PLAN}, if she can.")
+
+    sources = [question["source"] for question in case.list_questions("paper-report", "father")]
+    assert any(source.startswith("Taken back from Father") for source in sources)

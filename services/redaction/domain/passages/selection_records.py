@@ -67,6 +67,8 @@ class LeftOutSentences:
     """A line for each sentence that was taken back: an id of that act, and its hashes in hex."""
     labels_stamp: str | None = None
     """The state of the labels with which they were last hashed. Release 0.6.0 hashed none."""
+    taken_back_passages: tuple[str, ...] | None = None
+    """Lines for the passages that were taken back: an id of that act, and the passage's blocks."""
 
 
 SELECTION_RECORDS = (

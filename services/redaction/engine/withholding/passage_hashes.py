@@ -150,6 +150,10 @@ class HashedText:
             next_word = max(next_word, first + block.words)
         return repeats
 
+    def list_digests(self, key: bytes, words: int) -> Collection[str]:
+        """Return the hash of every run of so many words."""
+        return self._index_runs(key, words).keys()
+
     def _locate(self, first: int, block: HashedBlock) -> tuple[int, int]:
         start, _ = self._spans[first]
         _, end = self._spans[first + block.words - 1]
@@ -157,9 +161,12 @@ class HashedText:
 
     def _find_first_words(self, key: bytes, block: HashedBlock) -> list[int]:
         """Return the number of the first word of each run of words that has the block's hash."""
-        if (key, block.words) not in self._indexes:
+        return self._index_runs(key, block.words).get(block.digest, [])
+
+    def _index_runs(self, key: bytes, words: int) -> dict[str, list[int]]:
+        if (key, words) not in self._indexes:
             index = defaultdict(list)
-            for first in range(len(self._words) - block.words + 1):
-                index[_digest(key, self._words[first : first + block.words])].append(first)
-            self._indexes[key, block.words] = index
-        return self._indexes[key, block.words].get(block.digest, [])
+            for first in range(len(self._words) - words + 1):
+                index[_digest(key, self._words[first : first + words])].append(first)
+            self._indexes[key, words] = index
+        return self._indexes[key, words]

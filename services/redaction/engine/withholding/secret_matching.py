@@ -318,6 +318,15 @@ def hash_wording(wording: Wording, key: bytes) -> PassageHashes:
     return hash_passage(wording, key, is_short=is_short, is_common=is_common)
 
 
+def find_quotations(hashes: PassageHashes, within: FoldedText) -> Iterator[Range]:
+    """Yield the copies of a hashed passage, and wording that is too long to be shared by chance."""
+    rule = _RULES[SecretKind.PASSAGE]
+    for place in _find_hashed(hashes, rule, within):
+        letters = fold_letters(within.text[place.start : place.end])
+        if place.certain or len(letters) >= rule.similar:
+            yield place.start, place.end
+
+
 def _find_hashed(hashes: PassageHashes, rule: _Rule, within: FoldedText) -> Iterator[SecretPlace]:
     """Yield the places of a passage of which only hashes remain, judged as its text would be."""
     for name in hashes.informants:

@@ -1,6 +1,7 @@
 """What a relative's live copies show, for those who choose her passages."""
 
 from collections.abc import Iterator, Sequence
+from functools import cache, partial
 
 from services.redaction.cache import MINUTE, Cache
 from services.redaction.domain.copies.approved import ApprovedCopy, CopyContents, Shows
@@ -11,7 +12,11 @@ from services.redaction.domain.passages.selections import (
     list_pieces,
     write_choices,
 )
-from services.redaction.domain.passages.taking_back import list_approved, list_still_approved
+from services.redaction.domain.passages.taking_back import (
+    list_approved,
+    list_still_approved,
+    list_taken_back,
+)
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Edition, Item
 from services.redaction.engine.passages.repeated_sentences import (
@@ -96,10 +101,14 @@ def name_copies_showing(record: RelativesRecord, places: Sequence[Choice]) -> li
 
 def _may_repeat(item: Item, sought: SentenceIndex, salt: bytes, vault: Vault) -> bool:
     """Return whether a file is worth searching. One that is damaged or destroyed is not."""
+
+    def get_openings(size: int) -> bytes:
+        key = (item.id, item.reading, salt, size)
+        return _OPENINGS.get(key, lambda: hash_openings(read_text(), salt, size))
+
+    read_text = cache(partial(open_text, item, vault))
     with pass_over(item):
-        key = (item.id, item.reading, salt)
-        openings = _OPENINGS.get(key, lambda: hash_openings(open_text(item, vault), salt))
-        return sought.may_be_in(openings)
+        return sought.may_be_in(get_openings)
     return False
 
 
@@ -116,4 +125,8 @@ def _index_places(
             marks = find_proposals(file.item, uow)
             labels = list_labels(case, text, marks, record.register, uow, vault)
             entries.update(*hash_both_ways(text, ranges, salt, labels))
-    return SentenceIndex({record.review.id: b"".join(entries)}, salt)
+            taken_back = list_taken_back(record.selection, file.item.id)
+            taken = Covered((choice.start, choice.end) for choice in taken_back)
+            pieces = [piece for place in ranges for piece in taken.list_within(*place)]
+            entries.update(*hash_both_ways(text, pieces, salt, labels, is_taken_back=True))
+    return SentenceIndex({record.review.id: b"".join(entries)}, salt, fewest_words=1)

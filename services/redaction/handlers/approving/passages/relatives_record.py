@@ -372,7 +372,10 @@ class RelativesRecord:
     def _left_out_elsewhere(self) -> SentenceIndex:
         with self.units() as uow:
             versions = list_versions(self.review, uow)
-            return load_left_out(self.review.case, self.audience, uow, self.vault, but=versions)
+            # A passage that was taken back stops the officer however short it is.
+            return load_left_out(
+                self.review.case, self.audience, uow, self.vault, but=versions, fewest_words=1
+            )
 
 
 def lacks_heading(position: Position, current: Position) -> bool:

@@ -89,8 +89,11 @@ def _list_selection_facts(
 ) -> Iterator[tuple[str, object]]:
     """Yield, with its document, each fact about the passages that were chosen for relatives."""
     taken_back: dict[str, list[str]] = defaultdict(list)
-    for audience, lines in uow.tally(LeftOutSentences, ("audience", "taken_back"), case=case):
-        taken_back[audience] += lines or ()
+    hashed = uow.tally(
+        LeftOutSentences, ("audience", "taken_back", "taken_back_passages"), case=case
+    )
+    for audience, sentences, passages in hashed:
+        taken_back[audience] += [*(sentences or ()), *(passages or ())]
 
     columns = ("document", "id", "audience", "officers", "revision", "has_unasked")
     selections = uow.tally(Selection, columns, document=ids)

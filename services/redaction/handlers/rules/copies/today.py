@@ -404,7 +404,7 @@ class DocumentToday:
     def _list_taken_back_in_request(self, item: Item, audience: Audience) -> Iterator[Question]:
         """Yield what was taken back from a file while choosing for her subject access request.
 
-        Her earlier copy has it in the same place. So this finds pictures and short passages too,
+        Her earlier copy has it in the same place. So this finds pictures and single words too,
         which the search for sentences cannot.
         """
         selection = self.omissions.find_selection(audience, for_request=True)

@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from services.redaction.domain.case_table.terms import derive_id
+from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.marks.decisions import span_of
 from services.redaction.domain.passages.record_passages import PassageKind
 from services.redaction.domain.passages.selection_records import (
@@ -32,8 +33,10 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Replacement
 from services.redaction.engine.passages.repeated_sentences import (
+    FEWEST_IN_PASSAGE,
     HashedSentence,
     SentenceIndex,
+    hash_blocks,
     hash_both_ways,
 )
 from services.redaction.handlers.documents.by_document import find_proposals
@@ -48,6 +51,8 @@ from shared.ports.vault import Vault
 Range = tuple[int, int]
 
 _REVIEWER = Audience(AudienceKind.REVIEWER)
+_HASHING = 2
+"""It is raised when more is hashed, so that what is stored is hashed again."""
 
 
 def list_labels(
@@ -94,10 +99,14 @@ def index_left_out(
     case, document = selection.case, selection.document
     blank = LeftOutSentences(selection.id, case, document, selection.audience, b"")
     stored = found[0] if found else blank
-    hashes, taken_back = hash_selection(selection, readings, register, uow, vault)
-    indexed = replace(stored, taken_back=tuple(sorted(taken_back)) or None)
+    hashed = hash_selection(selection, readings, register, uow, vault)
+    indexed = replace(
+        stored,
+        taken_back=tuple(sorted(hashed.taken_back)) or None,
+        taken_back_passages=tuple(sorted(hashed.taken_back_passages)) or None,
+    )
     if selection.state is not SelectionState.CHOOSING:
-        indexed = replace(indexed, hashes=b"".join(sorted(hashes)))
+        indexed = replace(indexed, hashes=b"".join(sorted(hashed.entries)))
     if indexed == stored:
         return False
 
@@ -114,9 +123,19 @@ def stamp_labels(case: str, documents: Collection[str], uow: UnitOfWork) -> dict
     """
     labels_version = uow.get(CaseRegister, case).labels_version
     return {
-        review.id: derive_id(labels_version, review.register_version, str(review.submitted_at))
+        review.id: derive_id(
+            _HASHING, labels_version, review.register_version, str(review.submitted_at)
+        )
         for review in uow.find(Review, id=sorted(documents))
     }
+
+
+class HashedSelection(NamedTuple):
+    """What ``LeftOutSentences`` stores of a selection."""
+
+    entries: set[bytes]
+    taken_back: set[str]
+    taken_back_passages: set[str]
 
 
 def hash_selection(
@@ -125,7 +144,7 @@ def hash_selection(
     register: Register | None,
     uow: UnitOfWork,
     vault: Vault,
-) -> tuple[set[bytes], set[str]]:
+) -> HashedSelection:
     """Return the entries of what is left out, and the lines of what was taken back.
 
     While an officer is choosing there are no entries, since she has not come to everything yet.
@@ -133,8 +152,9 @@ def hash_selection(
     case = selection.case
     is_handed_on = selection.state is not SelectionState.CHOOSING
     items = [item for item in readings if is_handed_on or list_taken_back(selection, item.id)]
+    hashed = HashedSelection(set(), set(), set())
     if not items:
-        return set(), set()
+        return hashed
     if register is None:
         register = open_register(uow.get(CaseRegister, case), vault, SEARCHER).register
 
@@ -143,19 +163,25 @@ def hash_selection(
     for item in items:
         reading, marks = readings[item], find_proposals(item, uow)
         labels = list_labels(case, reading.text, marks, register, uow, vault)
-        files.append(_File(item, reading, labels, salt))
-    taken_back = {line for file in files for line in _list_taken_back_lines(selection, file)}
-    return _hash_left_out(selection, files) if is_handed_on else set(), taken_back
+        names = Covered((mark.start, mark.end) for mark in marks if mark.category in PEOPLE)
+        files.append(_File(item, reading, labels, names, salt))
+    for file in files:
+        _add_taken_back(selection, file, hashed)
+    if is_handed_on:
+        hashed.entries.update(_hash_left_out(selection, files))
+    return hashed
 
 
 class _File(NamedTuple):
     item: Item
     reading: Reading
     labels: Sequence[Replacement]
+    names: Covered
     salt: bytes
 
-    def hash(self, ranges: Sequence[Range]) -> set[HashedSentence]:
-        return hash_both_ways(self.reading.text, ranges, self.salt, self.labels)
+    def hash(self, ranges: Sequence[Range], *, is_taken_back: bool = False) -> set[HashedSentence]:
+        text = self.reading.text
+        return hash_both_ways(text, ranges, self.salt, self.labels, is_taken_back=is_taken_back)
 
     def list_ranges(self, kinds: Collection[PassageKind]) -> list[Range]:
         passages = [passage for passage in list_passages(self.reading) if passage.kind in kinds]
@@ -175,8 +201,9 @@ def _hash_left_out(selection: Selection, files: Sequence[_File]) -> set[bytes]:
     return left_out - shown
 
 
-def _list_taken_back_lines(selection: Selection, file: _File) -> Iterator[str]:
-    """Yield the lines of ``LeftOutSentences.taken_back`` for one file."""
+def _add_taken_back(selection: Selection, file: _File, hashed: HashedSelection) -> None:
+    """Add the lines for what was taken back in one file."""
+    text = file.reading.text
     by_approval = defaultdict(list)
     for choice in list_taken_back(selection, file.item.id):
         by_approval[choice.verdict].append((choice.start, choice.end))
@@ -184,9 +211,14 @@ def _list_taken_back_lines(selection: Selection, file: _File) -> Iterator[str]:
     for approval, ranges in by_approval.items():
         taken = Covered(ranges)
         pieces = [piece for place in passages for piece in taken.list_within(*place)]
-        for sentence in file.hash(pieces):
+        for sentence in file.hash(pieces, is_taken_back=True):
             key = derive_id(selection.id, approval, sentence.as_written)
-            yield f"{key} {b''.join(sorted(set(sentence))).hex()}"
+            hashed.taken_back.add(f"{key} {b''.join(sorted(set(sentence))).hex()}")
+        for start, end in pieces:
+            key = derive_id(selection.id, approval, file.item.id, start, end)
+            names = [text[first:last] for first, last in file.names.list_within(start, end)]
+            for blocks in hash_blocks(text[start:end], names, file.salt):
+                hashed.taken_back_passages.add(f"{key} {blocks}")
 
 
 class Origin(NamedTuple):
@@ -195,7 +227,7 @@ class Origin(NamedTuple):
     document: str
     audience: Audience
     taken_back_as: str = ""
-    """For one sentence that was taken back, the id of that act."""
+    """For one sentence or passage that was taken back, the id of that act."""
 
 
 def _list_entries(rows: Sequence[LeftOutSentences]) -> Iterator[tuple[Origin, bytes]]:
@@ -207,17 +239,33 @@ def _list_entries(rows: Sequence[LeftOutSentences]) -> Iterator[tuple[Origin, by
             yield Origin(row.document, audience, key), bytes.fromhex(hashes)
 
 
+def _list_passages(rows: Sequence[LeftOutSentences]) -> Iterator[tuple[Origin, str]]:
+    for row in sorted(rows, key=lambda found: (found.document, found.id)):
+        for line in row.taken_back_passages or ():
+            key, blocks = line.split()
+            yield Origin(row.document, Audience.parse(row.audience), key), blocks
+
+
 def load_left_out(
-    case: str, audience: Audience, uow: UnitOfWork, vault: Vault, *, but: Collection[str] = ()
+    case: str,
+    audience: Audience,
+    uow: UnitOfWork,
+    vault: Vault,
+    *,
+    but: Collection[str] = (),
+    fewest_words: int = FEWEST_IN_PASSAGE,
 ) -> SentenceIndex:
     """Return what was left out for an audience in the case's records, ``but`` for some of them."""
-    entries: dict[str, bytes] = defaultdict(bytes)
+    rows = []
     if audience.kind is AudienceKind.FAMILY:
-        rows = uow.find(LeftOutSentences, case=case, audience=str(audience))
-        for origin, hashes in _list_entries(rows):
-            if origin.document not in but:
-                entries[origin.document] += hashes
-    return SentenceIndex(entries, open_salt(case, uow, vault) if entries else b"")
+        hers = uow.find(LeftOutSentences, case=case, audience=str(audience))
+        rows = [row for row in hers if row.document not in but]
+    entries: dict[str, bytes] = defaultdict(bytes)
+    for origin, hashes in _list_entries(rows):
+        entries[origin.document] += hashes
+    passages = [(origin.document, blocks) for origin, blocks in _list_passages(rows)]
+    salt = open_salt(case, uow, vault) if entries else b""
+    return SentenceIndex(entries, salt, passages, fewest_words=fewest_words)
 
 
 def load_asked_about(
@@ -240,7 +288,12 @@ def load_asked_about(
         if hashes and (origin.taken_back_as or not is_record):
             source = f"{origin.document} {len(entries)}"
             entries[source], origins[source] = hashes, origin
-    return SentenceIndex(entries, open_salt(case, uow, vault) if entries else b""), origins
+    passages = []
+    for origin, blocks in _list_passages(rows):
+        origins[origin.taken_back_as] = origin
+        passages.append((origin.taken_back_as, blocks))
+    salt = open_salt(case, uow, vault) if origins else b""
+    return SentenceIndex(entries, salt, passages), origins
 
 
 def forget_left_out(item: Item, uow: UnitOfWork) -> None:

@@ -28,16 +28,20 @@ def add_new_labels(case: str, uow: UnitOfWork, vault: Vault) -> bool:
     has_changed = False
     for stored in uow.find(LeftOutSentences, id=outdated):
         hashes, taken_back = split_entries(stored.hashes), set(stored.taken_back or ())
+        passages = set(stored.taken_back_passages or ())
+        count_before = len(hashes) + len(taken_back) + len(passages)
         for selection in uow.find(Selection, id=stored.id):
             readings = _open_chosen_files(selection, uow, vault)
-            new_hashes, new_taken_back = hash_selection(selection, readings, None, uow, vault)
-            has_changed |= not (new_hashes <= hashes and new_taken_back <= taken_back)
-            hashes |= new_hashes
-            taken_back |= new_taken_back
+            hashed = hash_selection(selection, readings, None, uow, vault)
+            hashes |= hashed.entries
+            taken_back |= hashed.taken_back
+            passages |= hashed.taken_back_passages
+        has_changed |= len(hashes) + len(taken_back) + len(passages) > count_before
         renewed = replace(
             stored,
             hashes=b"".join(sorted(hashes)),
             taken_back=tuple(sorted(taken_back)) or None,
+            taken_back_passages=tuple(sorted(passages)) or None,
             labels_stamp=stamps[stored.document],
         )
         uow.save(renewed)

@@ -7,6 +7,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from services.redaction.domain.case_table.terms import derive_id
+from services.redaction.domain.marks.decisions import fingerprint
 from services.redaction.domain.passages.selections import (
     EVERYTHING,
     FileChoices,
@@ -25,6 +27,7 @@ from services.redaction.engine.passages.reported_speech import reported
 from services.redaction.engine.recipients.subject_access import RequestersCopy
 from services.redaction.handlers.documents.parsed_readings import compute_once
 from services.redaction.handlers.documents.recipients.record_dates import apply_to_file
+from services.redaction.handlers.documents.register.stored_register import open_salt
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.documents.selections import (
     DocumentOmissions,
@@ -191,12 +194,19 @@ class DocumentQuestions:
                 return
             labels = list_labels(item.case, text, marks, self.register, uow, self.vault)
             names = name_documents(item.case, uow)
+            salt = open_salt(item.case, uow, self.vault)
 
-        gone = Covered((place.start, place.end) for place in withheld)
+        unread = [(place.start, place.end) for place in withheld]
+        gone = Covered(unread)
         taken_back: dict[Origin, list[tuple[int, int]]] = defaultdict(list)
         left_out: dict[tuple[int, int], Origin] = {}
-        for start, end, source in sought.list_every_repeat(text, labels):
+        for start, end, source, is_whole in sought.list_every_repeat(text, labels, unread):
             origin = origins[source]
+            if not is_whole:
+                # Shared wording may be harmless in one sentence and not in the next, so an answer
+                # covers only the same words.
+                key = derive_id(origin.taken_back_as, fingerprint(salt, text[start:end]))
+                origin = origin._replace(taken_back_as=key)
             if not list_pieces(text, [(start, end)], gone):
                 continue
             if origin.taken_back_as and origin.audience == audience:
