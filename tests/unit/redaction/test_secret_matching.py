@@ -83,3 +83,17 @@ def test_whatever_stops_the_verifier_was_shown_to_a_person():
                 view
             )
     assert stopped
+
+
+@pytest.mark.parametrize("gap", ["\n", "\n\n"])
+@pytest.mark.parametrize(
+    "retold",
+    [
+        "Father drinks, and the boy was found hiding in an airing cupboard",
+        "The teacher found that he hides in a cupboard",
+    ],
+)
+def test_a_likeness_ends_with_its_paragraph(retold, gap):
+    """The next one has a word of the secret too. It may even be needed to make the likeness."""
+    meeting = "Father came to the meeting, and said that he has stopped drinking."
+    assert find(f"{retold}.{gap}{meeting}") == [(retold, Match.SIMILAR)]

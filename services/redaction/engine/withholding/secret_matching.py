@@ -11,7 +11,7 @@ from collections import Counter, deque
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
-from itertools import accumulate
+from itertools import accumulate, pairwise
 from typing import Any
 
 import ahocorasick
@@ -40,6 +40,7 @@ from shared.text.words import LETTER_WORD, WORD, split_words
 Range = tuple[int, int]
 
 _ENDING = re.compile(r"(?<=\w{3})(?:ing|ed|es|ly|s|e)$")
+_PARAGRAPH_END = re.compile(r"[.!?][\"'\u201d\u2019)\]]* *\n|\n *\n")
 _NO_CONTENT = ENGLISH | cues.SPEECH | cues.KIN
 _CHUNK = 1024
 _LEAST_WORDS = 4  # fewer occur elsewhere by chance
@@ -275,7 +276,30 @@ class SecretMatcher:
         return None
 
     def _find_retellings(self, within: FoldedText) -> Iterator[SecretPlace]:
-        """Places that have most of one sentence's rare words close together, in any order."""
+        """Yield the likenesses of the secret's sentences, each within one paragraph.
+
+        A likeness that needs the words of several paragraphs is put in the one that has most.
+        """
+        in_one: list[Range] = []
+        spread: list[tuple[Range, list[Range]]] = []
+        for stems, place in self._find_topics(within):
+            counts = {
+                paragraph: _count_stems(stems, within.text, *paragraph)
+                for paragraph in _split_paragraphs(within.text, *place)
+            }
+            most = max(counts.values())
+            if most * 2 > len(stems):
+                in_one += [part for part, count in counts.items() if count * 2 > len(stems)]
+            else:
+                spread.append((place, [part for part, count in counts.items() if count == most]))
+        # A paragraph that is alike by itself lends no words to its neighbours.
+        alike = Covered(in_one)
+        others = [part for place, parts in spread if not alike.touches(*place) for part in parts]
+        for start, end in (*in_one, *others):
+            yield SecretPlace(start, end, Match.SIMILAR)
+
+    def _find_topics(self, within: FoldedText) -> Iterator[tuple[frozenset[str], Range]]:
+        """Yield a sentence's stems with each place that has most of them, in any order."""
         for stems, automaton in self._topics:
             near, counts = deque[tuple[int, str]](), Counter[str]()
             for end, stem in automaton.iter(within.letters):
@@ -290,9 +314,21 @@ class SecretMatcher:
                     start, stop = _widen_to_words(
                         within.text, *within.locate_letters(near[0][0], end + 1)
                     )
-                    there = set(map(_stem_word, WORD.findall(within.text[start:stop])))
-                    if len(stems & there) * 2 > len(stems):
-                        yield SecretPlace(start, stop, Match.SIMILAR)
+                    if _count_stems(stems, within.text, start, stop) * 2 > len(stems):
+                        yield stems, (start, stop)
+
+
+def _count_stems(stems: frozenset[str], text: str, start: int, end: int) -> int:
+    return len(stems.intersection(map(_stem_word, WORD.findall(text[start:end]))))
+
+
+def _split_paragraphs(text: str, start: int, end: int) -> Iterator[Range]:
+    """Yield the parts of a range between paragraphs' ends, without the white space around them."""
+    ends = [found.end() for found in _PARAGRAPH_END.finditer(text, start, end)]
+    for first, last in pairwise([start, *ends, end]):
+        words = text[first:last]
+        if words.strip():
+            yield last - len(words.lstrip()), first + len(words.rstrip())
 
 
 def make_matcher(secret: Secret, wording: Wording) -> SecretMatcher:
