@@ -300,3 +300,48 @@ def test_a_part_of_a_hidden_name_cannot_be_kept_or_typed(case, is_registered):
     }
     assert officer.answer({"St Aldhelm's": "pass"}).status == 422
     assert _select(PaperCheck(case, NAME), "saw it", "at St Aldhelm's saw it").status == 422
+
+
+# --- the officer's own words ----------------------------------------------------------------------
+ALMOST = "A paternal relative telephoned the police about the shouting"
+
+
+def test_new_words_that_may_retell_a_secret_stand_beside_it(case):
+    """They share too little with it to be a question."""
+    _withhold(case, "log", RECORD, SECRET)
+    case.upload(NAME, "The family was known to several services.\n\nA concern was raised.")
+    retold = "An aunt on the paternal side reported the shouting"
+
+    _select(PaperCheck(case, NAME), "A concern was raised", retold)
+
+    [listed] = _list_secrets(PaperCheck(case, NAME))
+    assert retold in listed
+
+
+def _list_sources(case, whom="father"):
+    return [question["source"] for question in case.list_questions(NAME, whom)]
+
+
+def test_new_words_that_retell_a_secret_are_asked_about(case):
+    """The author's words were harmless. The reviewer may read the secret anyway."""
+    _withhold(case, "log", RECORD, SECRET)
+    case.upload(NAME, "The family was known to several services.\n\nA concern was raised.")
+    officer = PaperCheck(case, NAME)
+
+    _select(officer, "A concern was raised", ALMOST)
+
+    assert "The officer's new words are like it" in PaperCheck(case, NAME).text
+    assert sum("new words" in source for source in _list_sources(case)) == 1
+    assert _list_sources(case, "reviewer") == []
+
+
+def test_a_later_secret_closes_his_copy_with_new_words_that_retell_it(case):
+    """They stand for a whole sentence of the author's."""
+    case.upload(NAME, "The family was known to several services.\n\nA concern was raised.")
+    _select(PaperCheck(case, NAME), "A concern was raised.", f"{ALMOST}.")
+    case.share(NAME)
+    assert "paternal" in case.read(NAME)
+
+    _withhold(case, "log", RECORD, SECRET)
+
+    assert case.read(NAME) == ""

@@ -48,6 +48,8 @@ class Question(NamedTuple):
     """Whether those words had been approved for this very relative."""
     is_hidden_elsewhere: bool = False
     """Whether a person has hidden the same words as a name, or withheld them from this reader."""
+    is_about_typed: bool = False
+    """Whether it is about an officer's words, which a copy shows although it replaces the place."""
 
 
 class Registers(NamedTuple):
@@ -179,7 +181,8 @@ def list_new_questions(copy: LiveCopy) -> list[Question]:
     new_questions = []
     for question in copy.questions:
         for (start, end), key in question.keys.items():
-            if key not in asked_before and not replaced.holds(start, end):
+            is_shown = question.is_about_typed or not replaced.holds(start, end)
+            if is_shown and key not in asked_before:
                 new_questions.append(question)
                 break
     return new_questions

@@ -110,6 +110,8 @@ class Risk:
     """The settings that such a passage has. Its answer holds wherever it has one of them again."""
     is_quotation: bool = False
     """For a likeness of a secret, whether it repeats some of the secret word for word."""
+    is_about_typed: bool = False
+    """Whether it is about the words that an officer typed in its places, not about the author's."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -44,6 +44,13 @@ def stem_sentences(text: str) -> Stemmed:
     return [one for one in every if one[2]]
 
 
+def may_retell(wording: Wording, text: str) -> bool:
+    """Return whether a text has a sentence that shares enough with a passage to be ranked."""
+    ranking = Ranking(wording)
+    ranking.add_file("", stem_sentences(text), Covered(()))
+    return bool(ranking.best)
+
+
 class Ranking:
     """``counts`` are all sentences, all their stems, and for each stem the sentences with it."""
 

@@ -353,6 +353,10 @@ class CheckedFile:
         return Sentence(*(apply_within(self.text, copy, *p).replace("\t", " | ") for p in pieces))
 
     # --- the rest -------------------------------------------------------------------------------
+    def list_reworded(self) -> list[Range]:
+        """Return the places for which an officer typed other words."""
+        return list(self._typed)
+
     def quote(self, start: int, end: int, reader: Audience) -> Sentence:
         """Return the sentence around a place, as a reader will read it."""
         first, last = self._find_sentence(start, end)

@@ -6,8 +6,9 @@ from functools import cache, partial
 from typing import NamedTuple
 
 from services.redaction.domain.records import Item
-from services.redaction.domain.withholding.secret_records import SecretHit, SecretKind
+from services.redaction.domain.withholding.secret_records import SecretHit, SecretKind, Wording
 from services.redaction.domain.withholding.withheld import REASONS, TO_THE_END, Passage
+from services.redaction.engine.withholding.retellings import may_retell
 from services.redaction.handlers.approving.papers.paper_secrets import PaperSecret
 from services.redaction.handlers.deciding.withholding.case_places import (
     list_doubts,
@@ -16,6 +17,7 @@ from services.redaction.handlers.deciding.withholding.case_places import (
 from services.redaction.handlers.deciding.withholding.lifting import CasePassage
 from services.redaction.handlers.documents.case_files import open_text
 from services.redaction.handlers.documents.reviews import name_documents
+from services.redaction.handlers.rules.withholding.case_secrets import open_wordings
 from services.redaction.handlers.rules.withholding.likenesses import Alike
 from services.redaction.web.desk import Desk
 from services.redaction.web.papers.lines import CheckedFile
@@ -68,6 +70,9 @@ def describe_secrets(
     cases = {listed.secret.case for listed in secrets if listed.passage}
     with desk.units() as uow:
         titles = {case: name_documents(case, uow) for case in cases}
+    is_reworded = any(file.list_reworded() for file in files)
+    to_compare = [listed.secret for listed in secrets] if is_reworded else []
+    wordings = open_wordings(to_compare, desk.units, desk.vault)
     cards: dict[object, SecretCard] = {}
     others = SecretCard()
     for listed in secrets:
@@ -82,6 +87,8 @@ def describe_secrets(
         card.ids.append(listed.secret.id)
         with desk.units() as uow:
             guesses = [guess for file in files for guess in _list_guesses(listed, file, uow)]
+        for file in files if is_reworded else ():
+            guesses += _list_reworded_guesses(listed, wordings[listed.secret.id], file)
         card.guesses = list(dict.fromkeys([*card.guesses, *guesses]))
     return SecretList(list(cards.values()), others)
 
@@ -114,6 +121,17 @@ def _start_card(
     if passage.secret.kind is SecretKind.FILE:  # a passage of many pages
         words = shorten_words(words)
     return sameness, SecretCard(words)
+
+
+def _list_reworded_guesses(listed: PaperSecret, wording: Wording, file: CheckedFile) -> list[Guess]:
+    """Return the reworded sentences that may retell a secret. Only the author's were ranked."""
+    guesses = []
+    for start, end in file.list_reworded():
+        sentence = "".join(file.quote(start, end, listed.readers[0]))
+        paragraph = file.name_paragraph(start, end)
+        if paragraph and may_retell(wording, sentence):
+            guesses.append(Guess(sentence, paragraph))
+    return guesses
 
 
 def _list_guesses(listed: PaperSecret, file: CheckedFile, uow: UnitOfWork) -> Iterator[Guess]:

@@ -476,6 +476,7 @@ class DocumentToday:
             is_repeat=is_repeat,
             is_taken_back=bool(shared_key),
             is_hidden_elsewhere=is_secret or is_hidden_name,
+            is_about_typed=risk.is_about_typed,
         )
 
 

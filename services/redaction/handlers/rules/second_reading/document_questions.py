@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from services.redaction.domain.case_table.terms import derive_id
+from services.redaction.domain.copies.comparison import apply_within
 from services.redaction.domain.marks.decisions import fingerprint
 from services.redaction.domain.passages.selections import (
     EVERYTHING,
@@ -15,8 +16,8 @@ from services.redaction.domain.passages.selections import (
     list_pieces,
     parse_choices,
 )
-from services.redaction.domain.passages.taking_back import TAKEN_BACK
-from services.redaction.domain.ranges import Covered
+from services.redaction.domain.passages.taking_back import TAKEN_BACK, get_shared_key
+from services.redaction.domain.ranges import Covered, merge_ranges
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.records import Item, Proposal, Review
 from services.redaction.domain.register.entries import Register
@@ -35,6 +36,7 @@ from services.redaction.handlers.documents.selections import (
 )
 from services.redaction.handlers.documents.versions import list_versions
 from services.redaction.handlers.rules.case_rules import KeptMarks
+from services.redaction.handlers.rules.papers.typed_wordings import list_readable_wordings
 from services.redaction.handlers.rules.passages.left_out import (
     Origin,
     list_labels,
@@ -55,8 +57,10 @@ from services.redaction.handlers.rules.secret_questions import FileSecrets, load
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
+from shared.text.sentences import find_sentence
 
 _REPEAT = "It repeats what was left out of another record for this relative"
+_REACH = 300  # characters of a sentence on either side of an officer's words
 
 
 @dataclass(frozen=True, slots=True)
@@ -163,6 +167,8 @@ class DocumentQuestions:
             *secrets.list_risks(audience, withheld),
             *self._ask_about_repeats(secrets, marks, audience, withheld),
         ]
+        if not self.omissions.is_record(item):
+            risks += self._ask_about_typed(secrets, audience, withheld, risks)
         recipient = Recipient(
             audience=audience,
             withheld=tuple(withheld),
@@ -175,6 +181,58 @@ class DocumentQuestions:
         sentences = requesters_copy.list_risks(item.id, secrets.text, withheld_places)
         own_places = frozenset((span.start, span.end) for span in requesters_copy.shown)
         return replace(recipient, is_requester=True, own=own_places, sentences=tuple(sentences))
+
+    def _ask_about_typed(
+        self,
+        secrets: FileSecrets,
+        audience: Audience,
+        withheld: Sequence[Replacement],
+        asked: Sequence[Risk],
+    ) -> list[Risk]:
+        """Return a question for each reworded sentence that now resembles what a reader lacks.
+
+        The search of a file knows only the author's words. A sentence that is ``asked`` about for
+        those needs no second question, since it is shown as it will be read.
+        """
+        item, text = secrets.item, secrets.text
+        gone = Covered((place.start, place.end) for place in withheld)
+        readable = list_readable_wordings(item, audience, self.register, self.units, self.vault)
+        wordings = [typed for typed in readable if not gone.holds(typed.start, typed.end)]
+        if not wordings:
+            return []
+        with self.units() as uow:
+            left_out, origins = load_asked_about(
+                item.case, audience, uow, self.vault, is_record=False
+            )
+            names = name_documents(item.case, uow)
+            salt = open_salt(item.case, uow, self.vault)
+        sources = {secret.id: source for secret, _, source in secrets.secrets}
+
+        questions = []
+        sentences = [find_sentence(text, typed.start, typed.end, _REACH) for typed in wordings]
+        for place in merge_ranges(sentences):
+            reworded = apply_within(text, wordings, *place)
+            likenesses = secrets.rules.find_passages(reworded, audience) if secrets.rules else []
+            alike = {
+                secret.id: sources[secret.id] for secret, _ in likenesses if secret.id in sources
+            }
+            for repeat in left_out.find_repeats(reworded):
+                alike.setdefault(LEFT_OUT, _describe_left_out(origins[repeat.source], names))
+            for risk in asked:
+                if Covered(risk.places).touches(*place):
+                    alike.pop(LEFT_OUT if get_shared_key(risk) else risk.about[0], None)
+            for subject, source in alike.items():
+                # Other words are another question.
+                about = (subject, fingerprint(salt, reworded))
+                question = replace(
+                    make_risk(f"{item.id} {about}", RiskKind.LIKE_WITHHELD, [place]),
+                    item=item.id,
+                    source=f"{source}. The officer's new words are like it",
+                    about=about,
+                    is_about_typed=True,
+                )
+                questions.append(question)
+        return questions
 
     def _ask_about_repeats(
         self,
@@ -228,9 +286,13 @@ class DocumentQuestions:
                 yield replace(
                     make_risk(f"{item.id} {audience}", RiskKind.SECRET_SHOWN, [place]),
                     item=item.id,
-                    source=f"Left out for {origin.audience.label} in {names[origin.document]}",
+                    source=_describe_left_out(origin, names),
                     about=(LEFT_OUT,),
                 )
+
+
+def _describe_left_out(origin: Origin, names: Mapping[str, str]) -> str:
+    return f"Left out for {origin.audience.label} in {names[origin.document]}"
 
 
 def _ask_about_speech(
