@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from services.redaction.domain.detection.found_names import BY_CASE
 from services.redaction.domain.reading.model import SpotKind
 from services.redaction.domain.records import Item, Review
 from services.redaction.domain.register.entries import EntryKind, Register
@@ -42,6 +43,7 @@ _FOUND = {
     BY_SENDER: "the sender hid it",
     **dict.fromkeys(SPREAD, "redacted elsewhere in the case"),
     "register": "matches the register",
+    BY_CASE: "found elsewhere in the case",
     BY_FORMER_ENTRY: "used to be on the register",
     BY_VERIFIER: "a second reading of the page found a personal detail here",
     "identifiers": "has the form of a number or contact",

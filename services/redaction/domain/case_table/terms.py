@@ -12,6 +12,7 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import Any, NamedTuple
 
+from services.redaction.domain.dates.birth_dates import SAME_DAY, name_days
 from services.redaction.domain.detection.overlap import DETAILS, PEOPLE
 from services.redaction.domain.marks.decisions import BY_RULES, is_given, is_unsure
 from services.redaction.domain.marks.groups import NAMED
@@ -243,6 +244,8 @@ class Terms:
 
     def meet_value(self, key: MarkKey, words: str) -> Term:
         """The term of a mark whose label does not follow from the other names of its file."""
+        if key.label == SAME_DAY:
+            return self._meet_day(key, words)
         matched, by_hand = key.detector == "register", is_given(key.detector, key.entry)
         resolved = is_resolved(key.category, key.entry, key.detector)
         is_known = resolved and key.label in self.labeller.assigned.values()
@@ -273,6 +276,12 @@ class Terms:
             row = RowKey(Owner.LABEL, self.labeller.label(key.label, words), doubt)
         self._terms[known] = Term(name, row, key.category, registered, form)
         return self._terms[known]
+
+    def _meet_day(self, key: MarkKey, words: str) -> Term:
+        """Return the one term of the day of a birth, however it is written."""
+        day = f"day\0{name_days(words)}".encode()
+        name = hmac.digest(self._salt, day, "sha256").hex()[:32]
+        return self.add_term(Term(name, RowKey(Owner.VALUE, name, doubt=True), key.category))
 
 
 def _shorten(key: MarkKey) -> tuple[object, ...]:

@@ -8,6 +8,7 @@ import re
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
+from functools import lru_cache
 
 from services.redaction.domain.dates.date_labels import month_and_year
 from services.redaction.domain.register.entries import Register
@@ -33,6 +34,8 @@ CONFIRMED = {
 _UNCONFIRMED = {confirmed: unclear for unclear, confirmed in CONFIRMED.items()}
 QUESTIONS = frozenset({*CONFIRMED, *CONFIRMED.values()})
 """Marks with these labels are answered each in its own place, and never for the whole case."""
+SAME_DAY = "date (the same day as a birth)"
+"""It lies on an ordinary date's own mark, which is all that counts once this one is kept."""
 
 _CENTURY = 100
 _PREGNANCY = timedelta(days=366)
@@ -57,6 +60,12 @@ def list_days(written: str) -> list[date]:
             years = (century + found.read.year % _CENTURY for century in (1900, 2000))
             readings += [replace(found.read, year=year) for year in years]
     return [day for read in readings if (day := read.exact())]
+
+
+@lru_cache(4096)
+def name_days(written: str) -> tuple[str, ...]:
+    """Return a name for each day in a text that is the same however the day is written."""
+    return tuple(sorted({f"{day:%d %m %y}" for day in list_days(written)}))
 
 
 def read_as_birth(written: WrittenDate, today: date) -> PartialDate:
@@ -101,6 +110,8 @@ def write_birth(text: str, span: Span, register: Register) -> str:
     is_unanswered = span.label in {UNCLEAR, UNCLEAR_IN_PAPER}
     if is_unanswered and not (written.read.day or written.short_year):
         return _add_month("date", written.read)  # true and harmless, whether a birth or not
+    if span.label == SAME_DAY:
+        return _add_month("date", read_as_birth(written, get_today()))
     if "(" in span.label and not is_confirmed(span.label):
         return name_birth(span)
 

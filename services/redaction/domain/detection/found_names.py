@@ -14,6 +14,7 @@ from shared.ports.records import Record
 BY_CASE = "found-in-case"
 """The detector of a name or an identifier that another file of the case gave away."""
 INDEX_PURPOSE = "redaction-index-key"
+_DAY_BITS = 40
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +66,16 @@ class IndexKey:
 def derive_key(salt: bytes, name: str) -> int:
     """The key of a folded word, or of two."""
     return int.from_bytes(hmac.digest(salt, b"name\0" + name.encode(), "sha256")[:8])
+
+
+def derive_day_key(salt: bytes, day: str) -> int:
+    """Return the key of a day. It is shorter than a word's, so that the two can be told apart."""
+    return derive_key(salt, day) % (1 << _DAY_BITS)
+
+
+def is_day_key(key: int) -> bool:
+    """Return whether a key is one of ``derive_day_key``."""
+    return key < 1 << _DAY_BITS
 
 
 def shorten_fingerprint(fingerprint: str) -> int:

@@ -16,6 +16,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import partial
 
+from services.redaction.domain.dates.birth_dates import SAME_DAY
 from services.redaction.domain.detection.overlap import READ_BY_SOME
 from services.redaction.domain.marks.decisions import as_answered, is_kept_by_rule, span_of
 from services.redaction.domain.ranges import Covered
@@ -236,6 +237,8 @@ def residual_risks(
         if not gone.touches(one.start, one.end)
         # A paper's months, ages and rare facts still count in combination.
         if not is_kept_by_rule(one) or one.category in READ_BY_SOME
+        # The mark of the ordinary date under it says what can be read.
+        if not (one.label == SAME_DAY and one.state is ProposalState.REJECTED)
     ]
     visible = [
         replace(one, whole=True) if (one.start, one.end) in own else one

@@ -14,7 +14,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from services.redaction.detectors.ner.words import is_everyday
-from services.redaction.domain.dates.birth_dates import QUESTIONS
+from services.redaction.domain.dates.birth_dates import QUESTIONS, SAME_DAY
 from services.redaction.domain.detection.overlap import DETAILS, PEOPLE
 from services.redaction.domain.marks.decisions import in_doubt, matches_register
 from services.redaction.domain.marks.groups import NAMED
@@ -183,6 +183,8 @@ class PaperFile:
         if not gives_day(words):
             is_birth = gives_month_of_birth(words, self.register)
             return Need(LineKind.IN_RECORDS, "It is the month of a birth") if is_birth else None
+        if mark.label == SAME_DAY:
+            return Need(LineKind.EXACT_DAY, "It is the same day as a birth in this case")
         if mark.label in QUESTIONS:
             return Need(LineKind.EXACT_DAY, "It may be a date of birth")
         return Need(LineKind.MUST_CHANGE, "It gives a date of birth", may_pass=False)

@@ -1,9 +1,9 @@
 """Works out which names a case has, from what was found and decided in its documents.
 
 A file gives a name to its case until an officer has kept all its proposals of that name. An
-identifier counts as a name. A name is handled only as its key, a hash under the case's salt. If a
-name turns up after a document was sent on, it cannot be proposed there, so this module turns it
-into a question for the second reader.
+identifier counts as a name, and so does the day of a birth. A name is handled only as its key, a
+hash under the case's salt. If a name turns up after a document was sent on, it cannot be proposed
+there, so this module turns it into a question for the second reader.
 """
 
 from collections import Counter, defaultdict
@@ -15,9 +15,11 @@ from typing import NamedTuple
 
 from services.redaction.detectors.structured.identifiers.same_numbers import IDENTIFIERS
 from services.redaction.domain.case_table.terms import SOUGHT
+from services.redaction.domain.dates.birth_dates import SAME_DAY, UNCLEAR, UNCLEAR_IN_PAPER
 from services.redaction.domain.detection.found_names import (
     BY_CASE,
     FileFindings,
+    is_day_key,
     shorten_fingerprint,
     unpack_numbers,
 )
@@ -34,7 +36,7 @@ from services.redaction.domain.records import (
     RiskAnswer,
 )
 from services.redaction.domain.second_reading.residual import Risk, RiskKind, make_risk
-from services.redaction.domain.spans import BY_SENDER, SPREAD
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, SPREAD, Category
 from services.redaction.domain.withholding.withheld import TO_THE_END, Passage, concerns
 from services.redaction.handlers.documents.by_document import derive_from_documents
 from services.redaction.handlers.documents.copies.withdrawals import LIVE
@@ -42,6 +44,8 @@ from shared.domain.copies.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 
 _ELSEWHERE = "another document"
+_UNCONFIRMED = (UNCLEAR, UNCLEAR_IN_PAPER)
+"""The labels of dates that give the case no birth until an officer confirms one."""
 NameDocuments = Callable[[], Mapping[str, str]]
 """A function that returns what the documents of a case are called, by id."""
 
@@ -98,22 +102,33 @@ class _LateName(NamedTuple):
 class CaseNames:
     """The keys of a case's names, as they are now. ``new`` are findings that are not stored yet."""
 
-    def __init__(self, case: str, uow: UnitOfWork, new: Iterable[FileFindings] = ()) -> None:
+    def __init__(
+        self,
+        case: str,
+        uow: UnitOfWork,
+        new: Iterable[FileFindings] = (),
+        new_marks: Iterable[Proposal] = (),
+    ) -> None:
         self._origins, self._file_counts = derive_from_documents(
             case, uow, "names", partial(_load_file_names, uow), _join_file_names
         )
+        unconfirmed = [mark for mark in new_marks if mark.label in _UNCONFIRMED]
         for findings in new:
-            keys = _list_given_keys(findings.names, kept_starts=())
+            starts = {mark.start for mark in unconfirmed if mark.item == findings.id}
+            keys = _list_given_keys(findings.names, kept_starts=starts)
             # Both values are shared through a cache, so they are copied and never changed.
             self._origins = self._origins | {findings.id: _Origin(findings.document, keys)}
             self._file_counts = self._file_counts + Counter(keys)
 
     def select_for(self, item: str, keys: Iterable[int]) -> set[int]:
-        """Return those of the keys that a file other than ``item`` gives."""
+        """Return those of the keys that a file other than ``item`` gives.
+
+        The detectors have sought a file's own names in it, but not its own births.
+        """
         own_keys = self._origins[item].keys if item in self._origins else set()
         selected = set()
         for key in self._file_counts.keys() & keys:
-            if key not in own_keys or self._file_counts[key] > 1:
+            if key not in own_keys or self._file_counts[key] > 1 or is_day_key(key):
                 selected.add(key)
         return selected
 
@@ -142,10 +157,11 @@ def _load_file_names(uow: UnitOfWork, documents: Sequence[str]) -> dict[str, lis
         ("item", "start"),
         document=documents,
         state=ProposalState.REJECTED,
-        category=tuple(PEOPLE | IDENTIFIERS),
+        category=(*PEOPLE, *IDENTIFIERS, Category.DATE_OF_BIRTH),
     )
+    unconfirmed = uow.tally(Proposal, ("item", "start"), document=documents, label=_UNCONFIRMED)
     kept_starts = defaultdict(set)
-    for item, start in kept_names:
+    for item, start in chain(kept_names, unconfirmed):
         kept_starts[item].add(start)
 
     by_document = defaultdict(list)
@@ -195,7 +211,9 @@ def describe_origins(
     The answer is by the proposal's id. A document in which the words were taken out is preferred
     to one in which they were only found.
     """
-    from_elsewhere = [mark for mark in proposals if mark.detector in {BY_CASE, *SPREAD}]
+    from_elsewhere = [
+        mark for mark in proposals if mark.detector in {BY_CASE, *SPREAD} and mark.label != SAME_DAY
+    ]
     if not from_elsewhere:
         return {}
     case = from_elsewhere[0].case
@@ -270,8 +288,11 @@ def list_late_names(
             title = titles.get(taken_out_in[key], "the whole case")
             source = f"Redacted in {title}"
         else:
-            title = titles.get(names.find_origin(question.item, key), _ELSEWHERE)
-            source = f"Found as a name in {title}"
+            origin = names.find_origin(question.item, key)
+            if is_day_key(key):
+                source = f"Found as a date of birth in {titles.get(origin, 'this document')}"
+            else:
+                source = f"Found as a name in {titles.get(origin, _ELSEWHERE)}"
         questions.append(replace(question, source=source))
     return questions
 
@@ -312,11 +333,15 @@ def _load_hidden_keys(uow: UnitOfWork, documents: Sequence[str]) -> dict[str, li
             keys[document].append(shorten_fingerprint(fingerprint))
             starts.add((item, start))
     # A name of several words is sought word by word, so each word has a key of its own.
-    for document, item, names in uow.tally(
-        FileFindings, ("document", "id", "names"), document=sorted(keys)
+    for document, item, names, mentions in uow.tally(
+        FileFindings, ("document", "id", "names", "mentions"), document=sorted(keys)
     ):
         for key, start in batched(unpack_numbers(names), 2, strict=True):
-            if (item, start) in starts:
+            if (item, start) in starts and not is_day_key(key):
+                keys[document].append(key)
+        # Redacting a birth does not say whether other events of that day give it away.
+        for key, start, _end in batched(unpack_numbers(mentions), 3, strict=True):
+            if (item, start) in starts and is_day_key(key):
                 keys[document].append(key)
     return keys
 
@@ -415,9 +440,13 @@ def _find_late_names(reviews: Sequence[Review], uow: UnitOfWork) -> dict[str, li
 def _ask_about_mentions(findings: FileFindings, marks: Sequence[_Mark]) -> list[_LateName]:
     """Return one question for each name in a file that no mark covers, with all its places."""
     covered = _find_covered(marks)
+    # The day of a birth always lies under the mark of an ordinary date.
+    covered_days = _find_covered(
+        [mark for mark in marks if mark.category != Category.DATE or mark.detector == BY_HAND]
+    )
     phrases: list[_Phrase] = []
     for key, start, end in findings.list_mentions():
-        if covered.touches(start, end):
+        if (covered_days if is_day_key(key) else covered).touches(start, end):
             continue
         if phrases and start - phrases[-1].end == 1:
             # Neighbouring words, such as "Craig Dunn", make one question.

@@ -316,6 +316,9 @@ def _read_answers(paper: _Paper, detect: Detect, *, takes_offers: bool) -> _Answ
         elif takes_offers and not _needs_own_answer(line):
             answers.states[ProposalState.ACCEPTED] += line.list_open()
             answers.untyped += line.list_open()
+    for file in paper.files:
+        for marks in answers.states.values():
+            marks.extend(file.list_dates_under(marks))
     # Nobody is asked about these. A recipient who comes to get their passage gets the offer.
     for file in paper.files:
         answers.states[ProposalState.ACCEPTED] += file.list_withheld()

@@ -2,14 +2,14 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple
 
 from services.redaction.domain.case_table.terms import derive_id
 from services.redaction.domain.copies.comparison import apply_within
-from services.redaction.domain.dates.birth_dates import DATE_AND_AGE
+from services.redaction.domain.dates.birth_dates import DATE_AND_AGE, SAME_DAY
 from services.redaction.domain.marks.decisions import in_doubt, span_of
 from services.redaction.domain.marks.groups import NAMED
 from services.redaction.domain.marks.term_records import FOR_CASE
@@ -21,7 +21,7 @@ from services.redaction.domain.ranges import Covered, merge_ranges
 from services.redaction.domain.reading.model import Block, BlockKind
 from services.redaction.domain.records import CaseRegister, Item, Proposal, ProposalState, Review
 from services.redaction.domain.second_reading.file_sentences import split_paragraph
-from services.redaction.domain.spans import BY_SENDER, Replacement
+from services.redaction.domain.spans import BY_SENDER, Category, Replacement
 from services.redaction.engine.copies import pipeline
 from services.redaction.engine.papers.lines import DATES, LineKind, Need
 from services.redaction.handlers.approving.copies.edition_plans import FilePlans
@@ -220,9 +220,31 @@ class CheckedFile:
             for plan in self._plans.values()
         )
 
+    @cached_property
+    def _births_by_date(self) -> dict[Proposal, Proposal]:
+        """For each ordinary date that is the day of a birth, the mark that says so."""
+        marks = self._file.marks
+        births = {(mark.start, mark.end): mark for mark in marks if mark.label == SAME_DAY}
+        dates = (mark for mark in marks if mark.category == Category.DATE)
+        return {
+            date: births[date.start, date.end] for date in dates if (date.start, date.end) in births
+        }
+
+    def list_dates_under(self, answered: Collection[Proposal]) -> list[Proposal]:
+        """Return the ordinary dates that take the answer of these marks, as the same words."""
+        return [
+            date
+            for date, birth in self._births_by_date.items()
+            if birth in answered
+            if date.state is ProposalState.OPEN or date.decided_by not in {"", FOR_CASE}
+        ]
+
     def _needs_showing(self, mark: Proposal) -> bool:
         if self._is_withheld_from_all(mark):
             return False
+        if birth := self._births_by_date.get(mark):
+            # The birth's line answers for both, unless a recipient was added after its answer.
+            return mark.state is ProposalState.OPEN and birth.state is not ProposalState.OPEN
         if not self._printed.touches(mark.start, mark.end):
             return mark.state is ProposalState.OPEN
         if mark.state is not ProposalState.ACCEPTED:

@@ -67,7 +67,9 @@ RISKS = {
     RiskKind.ABOUT_ANOTHER: "This is about somebody else",
     RiskKind.ABOUT_BOTH: "This may be about the requester and somebody else",
     RiskKind.PROFESSIONAL: "A professional is named",
-    RiskKind.NAME_FOUND_LATER: "This may be a name or number, and no officer was asked about it",
+    RiskKind.NAME_FOUND_LATER: (
+        "This may be a name, a number or a birth, and no officer was asked about it"
+    ),
     RiskKind.OTHER_PERSON: "This mentions another private person",
     RiskKind.GUARDED: "This may tell of parentage, a placement, the police or who reported",
     RiskKind.SUBJECT_UNKNOWN: "It is not clear who this is about",

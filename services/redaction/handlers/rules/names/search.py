@@ -17,6 +17,7 @@ from services.redaction.domain.detection.found_names import (
     BY_CASE,
     FileFindings,
     derive_key,
+    is_day_key,
     pack_numbers,
     unpack_numbers,
 )
@@ -44,6 +45,11 @@ from services.redaction.engine.case_table.taken_words import (
     find_taken,
     index_words,
     is_certain,
+)
+from services.redaction.engine.names.birth_days import (
+    find_same_days,
+    list_births,
+    list_ordinary_days,
 )
 from services.redaction.engine.names.case_names import (
     _fold_mention,
@@ -92,6 +98,7 @@ class _Search:
     salt: bytes
     names: CaseNames
     mentions: Sequence[Span]
+    births: Collection[int]
     taken: Sequence[Taken]
 
     @classmethod
@@ -107,12 +114,14 @@ class _Search:
         has_kept: bool = False,
     ) -> _Search:
         """Search a file. If it ``has_kept`` marks, words are sought under its marks as well."""
-        wanted_names = names.select_for(item.id, unpack_numbers(findings.words))
+        wanted = names.select_for(item.id, unpack_numbers(findings.words))
+        births = set(filter(is_day_key, wanted))
+        wanted_names = wanted - births
         mentions: Sequence[Span] = ()
         if wanted_names:
             mentions = compute_once(_find_names, reading, frozenset(wanted_names), salt)
         wanted_words = taken.select_for(findings.word_index, under_marks=has_kept)
-        return cls(item, reading, salt, names, mentions, wanted_words)
+        return cls(item, reading, salt, names, mentions, births, wanted_words)
 
     def propose(
         self, findings: FileFindings, standing: Sequence[Proposal]
@@ -146,9 +155,14 @@ class _Search:
             spans.append(span)
             words = TOKEN.finditer(text, span.start, span.end)
             mentions.extend(_Mention(taken.key, word.start(), word.end()) for word in words)
+
+        # 4. A date that is the day of a birth gets a mark of its own, over the date's.
+        for span, key in find_same_days(text, marked, self.births, self.salt).items():
+            spans.append(span)
+            mentions.append(_Mention(key, span.start, span.end))
         mentions.sort(key=attrgetter("start"))
 
-        # 4. What was sought is noted, so that ``due_files`` can tell when to search again.
+        # 5. What was sought is noted, so that ``due_files`` can tell when to search again.
         own_marks = [mark.id for mark in standing if is_own_mark(mark.detector, mark.state)]
         findings = replace(
             findings,
@@ -210,12 +224,15 @@ def describe_findings(
     for key in sorted(name_starts):
         for start in name_starts[key]:
             names.extend((key, start))
+    for key, birth in list_births(reading.text, found, salt):
+        names.extend((key, birth.start))
 
     listed: list[int] = []
     for word, start, end, rank in list_possible_names(reading, found):
         listed.extend((make_key(word), start, end, rank))
 
     unmarked_words = {make_key(word) for word in list_open_words(reading.text, found)}
+    unmarked_words.update(key for key, _ in list_ordinary_days(reading.text, found, salt))
 
     # A review's own paper outlasts the index's key, so only the agencies' files get an index.
     word_index = b""
@@ -274,7 +291,7 @@ def search_new_files(
         describe_findings(item, reading, found, salt, index_key) for item, reading, found in files
     ]
     with units() as uow:
-        names = CaseNames(case, uow, unsearched)
+        names = CaseNames(case, uow, unsearched, standing)
     taken_words = CaseRules(case, units, vault).words.taken
     # Words that are hidden from everybody may lie under the detectors' marks. Only ``search_file``
     # changes those marks, so the file is left due for it.

@@ -1,0 +1,104 @@
+"""A birth or a registered name that the case knows, where nothing around it says so.
+
+The texts are model-written.
+"""
+
+import pytest
+
+from tests.security.sequences.notes import case, exchange
+from tests.security.sequences.screens import PaperCheck, give
+
+__all__ = ["case", "exchange"]
+
+BORN = "The cousin was born on 3 June 2019 at home."
+WEIGHED = "03/06/2019 baby weighed.\n\n04/06/2019 baby fed well."
+
+
+def _list_rows(case, words):
+    rows = case.ask("officer", "GET", f"/cases/{case.id}/table")
+    return [row for row in rows if any(words in form["text"] for form in row["forms"])]
+
+
+def _list_states(case, name, words):
+    return sorted(case.find_marks(name, words).values())
+
+
+# --- births ---------------------------------------------------------------------------------------
+def test_the_day_of_a_birth_is_one_row_however_it_is_written(case):
+    """In the same record and in another. The next day stays as written."""
+    case.upload("midwife", f"{BORN}\n\n{WEIGHED}")
+    case.upload("ambulance", "The crew attended on 3.6.19 at noon.")
+
+    [row] = _list_rows(case, "03/06/2019")
+    assert {form["text"] for form in row["forms"]} == {"03/06/2019", "3.6.19"}
+    assert case.send_row("officer", "take-out", "03/06/2019")["status"] == 200
+    assert "open" not in _list_states(case, "ambulance", "3.6.19")
+
+    for name in ("midwife", "ambulance"):
+        case.share(name, "reviewer")
+    assert "[date: June 2019] baby weighed. 04/06/2019" in case.read("midwife", "reviewer")
+    assert "on [date: June 2019] at noon" in case.read("ambulance", "reviewer")
+
+
+def test_a_day_that_is_kept_follows_the_rules_for_dates(case):
+    """The public is asked about no exact date, since it reads none."""
+    case.upload("midwife", f"{BORN}\n\n{WEIGHED}")
+    assert case.send_row("officer", "keep", "03/06/2019")["status"] == 200
+    assert (
+        case.send_row("approver", "agree", "03/06/2019", reason="identifies-nobody")["status"]
+        == 200
+    )
+
+    case.share("midwife", "reviewer")
+
+    assert "03/06/2019 baby weighed" in case.read("midwife", "reviewer")
+    assert "exact-dates" not in {
+        asked["kind"] for asked in case.list_questions("midwife", "public")
+    }
+
+
+def test_a_date_that_is_no_birth_after_all_gives_no_question(case):
+    """The officer keeps what was taken for one."""
+    case.upload("midwife", BORN)
+    case.upload("chart", WEIGHED)
+    assert "open" in _list_states(case, "chart", "03/06/2019")
+
+    case.decide("midwife", "3 June 2019", "rejected")
+
+    assert "open" not in _list_states(case, "chart", "03/06/2019")
+
+
+def test_a_birth_that_is_found_later_is_asked_about_in_what_was_shared(case):
+    """The reviewer's copy waits only once a person has redacted that day."""
+    case.upload("chart", WEIGHED)
+    case.share("chart", "reviewer")
+    give(case, "chart", "weighed")
+
+    case.upload("midwife", f"{BORN}\n\nThe crew left on 3.6.19 at noon.")
+    case.decide("midwife", "3 June 2019", "accepted")
+
+    [question] = case.list_questions("chart", "reviewer")
+    assert question["source"].startswith("Found as a date of birth in H-02")
+    assert case.read("chart") == ""
+    assert "03/06/2019" in case.read("chart", "reviewer")
+    case.send_row("officer", "take-out", "3.6.19")
+    assert case.read("chart", "reviewer") == ""
+
+
+@pytest.mark.parametrize(
+    ("answer", "printed"), [("offer", "weighed in June 2019."), ("pass", "weighed on 3 June 2019.")]
+)
+@pytest.mark.parametrize("purpose", ["rapid-review", "review-report"])
+def test_the_day_of_a_birth_is_a_warning_in_a_paper(case, answer, printed, purpose):
+    """The Panel reads other days as written. In a report the day is a warning anyway."""
+    case.announce("exact-dates.chosen")
+    case.change_register()
+    case.upload("midwife", BORN)
+    case.upload("paper-review", "The baby was weighed on 3 June 2019.", own_purpose=purpose)
+
+    officer = PaperCheck(case, "paper-review")
+    assert len(officer.page.xpath("//*[@data-line]")) == 1
+    officer.answer({"3 June 2019": answer}).press("submit")
+    PaperCheck(case, "paper-review", "approver").approve("panel")
+
+    assert printed in case.read_copy("paper-review", "panel")
