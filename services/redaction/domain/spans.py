@@ -79,6 +79,8 @@ BY_NUMBER = "same-number"
 """The detector of a number that another place of its file shows to be an identifier."""
 BY_FORMER_ENTRY = "former-entry"
 """The detector of words that were taken out as a match of the register, which has them no more."""
+BY_REGISTERED_WORD = "registered-word"
+"""The detector of a registered name in small letters, where nothing shows that it is the name."""
 SPREAD = (BY_TAKEN, BY_EVERYDAY)
 
 

@@ -9,6 +9,7 @@ from services.redaction.domain.register.entries import EntryKind, Register
 from services.redaction.domain.spans import (
     BY_FORMER_ENTRY,
     BY_HAND,
+    BY_REGISTERED_WORD,
     BY_SENDER,
     BY_VERIFIER,
     SPREAD,
@@ -44,6 +45,7 @@ _FOUND = {
     **dict.fromkeys(SPREAD, "redacted elsewhere in the case"),
     "register": "matches the register",
     BY_CASE: "found elsewhere in the case",
+    BY_REGISTERED_WORD: "is a name on the register, and also an everyday word",
     BY_FORMER_ENTRY: "used to be on the register",
     BY_VERIFIER: "a second reading of the page found a personal detail here",
     "identifiers": "has the form of a number or contact",

@@ -102,3 +102,50 @@ def test_the_day_of_a_birth_is_a_warning_in_a_paper(case, answer, printed, purpo
     PaperCheck(case, "paper-review", "approver").approve("panel")
 
     assert printed in case.read_copy("paper-review", "panel")
+
+
+# --- names in small letters -----------------------------------------------------------------------
+COLLECTED = ("Collected by tank.", "The bag was left for tank at the gate.")
+
+
+def _register_tank(case, name="Tank"):
+    case.register(label="Lodger", role="other", names=["Will Pritchard", name])
+    case.settle()
+
+
+@pytest.mark.parametrize("name", ["Tank", "tank"])
+def test_a_registered_name_in_small_letters_is_one_row(case, name):
+    """Redacting it closes the copies that show it. A function word is not asked about."""
+    for number, sentence in enumerate(COLLECTED):
+        case.upload(f"note-{number}", f"{sentence} Staff will ring in the morning.")
+        case.share(f"note-{number}", "reviewer")
+    give(case, "note-0", "Collected")
+
+    _register_tank(case, name)
+
+    [row] = _list_rows(case, "tank")
+    assert row["state"] == "open"
+    assert len(case.find_row("tank")["sentences"]) == len(COLLECTED)
+    assert _list_rows(case, "will") == []
+    assert case.read("note-0") == ""
+
+    assert case.send_row("officer", "take-out", "tank")["status"] == 200
+    assert case.read("note-1", "reviewer") == ""
+    case.share("note-0", "reviewer")
+    assert "Collected by [name]. Staff will ring" in case.read("note-0", "reviewer")
+
+
+def test_an_everyday_word_that_is_kept_is_not_asked_about_again(case):
+    """Not in a later record, and not when the register is saved again."""
+    _register_tank(case)
+    case.upload("visit", "The fish tank was clean.")
+    case.send_row("officer", "keep", "tank")
+    case.send_row("approver", "agree", "tank", reason="identifies-nobody")
+    case.share("visit", "reviewer")
+
+    case.upload("later", "The water tank leaks.")
+    case.change_register()
+
+    assert _list_states(case, "later", "tank") == ["rejected"]
+    assert "fish tank" in case.read("visit", "reviewer")
+    assert case.list_questions("visit", "reviewer") == []

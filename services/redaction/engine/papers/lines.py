@@ -32,7 +32,7 @@ from services.redaction.domain.records import Proposal
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.register.generic_words import GENERIC
 from services.redaction.domain.register.kinship import select_kin
-from services.redaction.domain.spans import BY_HAND, Category
+from services.redaction.domain.spans import BY_HAND, BY_REGISTERED_WORD, Category
 from services.redaction.engine.copies.kept_values import select_registered
 from shared.text.date_names import MONTHS
 
@@ -127,7 +127,8 @@ class PaperFile:
     def _judge_name(self, mark: Proposal, words: str) -> Need | None:
         """Return the need of a name, an address or a number that is not itself hidden."""
         is_in_records = mark.fingerprint in self.in_records
-        if mark.category in NAMED and (self._is_report_name(words) or _is_ordinary(words)):
+        is_plain = mark.category in NAMED and (self._is_report_name(words) or _is_ordinary(words))
+        if is_plain or mark.detector == BY_REGISTERED_WORD:
             return Need(LineKind.IN_RECORDS) if is_in_records else None
         # A researcher who is cited may share a name with somebody in the records.
         may_be_namesake = is_in_records and mark.category in PEOPLE

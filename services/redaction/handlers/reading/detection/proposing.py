@@ -13,6 +13,7 @@ from services.redaction.domain.records import ItemPrint, Proposal, Spot, SpotSta
 from services.redaction.domain.repeats.likeness import page_marks, sketch
 from services.redaction.domain.spans import Detect, Findings
 from services.redaction.engine.detection.past_notes import detect_past_notes
+from services.redaction.engine.detection.registered_words import find_registered_words
 from services.redaction.handlers.documents.register.stored_register import CaseSecrets
 from services.redaction.handlers.reading.detection.ambiguous_names import add_candidates
 from services.redaction.handlers.reading.detection.model_answers import keep_answers
@@ -112,6 +113,7 @@ def propose(
             if (span.start, span.end, span.category) not in already_found
             and not headings.holds(span.start, span.end)
         ]
+    spans += find_registered_words(entry.reading, secrets.register, spans)
 
     # Of proposals with one id the first is kept, at the place in the order that the last one had.
     proposals = proposed(entry.item, text, spans, secrets.salt)
