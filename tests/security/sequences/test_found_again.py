@@ -149,3 +149,15 @@ def test_an_everyday_word_that_is_kept_is_not_asked_about_again(case):
     assert _list_states(case, "later", "tank") == ["rejected"]
     assert "fish tank" in case.read("visit", "reviewer")
     assert case.list_questions("visit", "reviewer") == []
+
+
+# --- other words that were redacted ---------------------------------------------------------------
+def test_a_nationality_that_was_redacted_as_a_name_is_suggested_in_other_files(case):
+    """By itself it is taken for a trait, which the reviewer reads."""
+    case.upload("visit", "The children stayed with Uncle Dutch at the weekend.")
+    case.upload("school", "Dutch collected the children on Monday.")
+    case.submit("visit")
+
+    case.share("school", "reviewer")
+
+    assert "[Person 1] collected" in case.read("school", "reviewer")
