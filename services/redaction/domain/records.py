@@ -102,6 +102,8 @@ class CaseRegister:
     """When a conversion that has not ended was first tried."""
     conversion_failure: str | None = None
     """The code of the error that keeps the case from being converted."""
+    telling_labels: str | None = None
+    """A keyed hash of the register's labels that hold words which the case hides, if any do."""
 
     @property
     def is_converted(self) -> bool:

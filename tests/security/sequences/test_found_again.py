@@ -161,3 +161,25 @@ def test_a_nationality_that_was_redacted_as_a_name_is_suggested_in_other_files(c
     case.share("school", "reviewer")
 
     assert "[Person 1] collected" in case.read("school", "reviewer")
+
+
+def test_a_registered_label_does_not_outlive_the_redaction_of_its_words(case):
+    """The copy that has the label waits, and another label ends the question."""
+    case.register(label="Taxi Driver 1", role="other", names=["Gethin Probert"])
+    case.upload("visit", "Gethin Probert came late with Carys Pugh.")
+    case.upload("other", "Carys Pugh came early.")
+    for name in ("visit", "other"):
+        case.share(name, "reviewer")
+    case.upload("log", "The witness is a taxi driver.")
+
+    case.send_row("officer", "hide", "taxi driver")
+
+    assert case.read("visit", "reviewer") == ""
+    assert "early" in case.read("other", "reviewer")
+    [question] = case.list_questions("visit", "reviewer")
+    assert "Taxi Driver 1" in question["source"]
+
+    entries = case.ask("officer", "GET", f"/cases/{case.id}/register")["register"]["entries"]
+    entries[-1]["label"] = "Witness 1"
+    case.change_register(entries=entries)
+    assert case.list_questions("visit", "reviewer") == []

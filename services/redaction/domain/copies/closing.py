@@ -49,7 +49,7 @@ class Question(NamedTuple):
     is_hidden_elsewhere: bool = False
     """Whether a person has hidden the same words as a name, or withheld them from this reader."""
     is_about_typed: bool = False
-    """Whether it is about an officer's words, which a copy shows although it replaces the place."""
+    """Whether it is about a wording or a label, which a copy shows where it replaces a place."""
 
 
 class Registers(NamedTuple):

@@ -112,7 +112,7 @@ class Risk:
     is_quotation: bool = False
     """For a likeness of a secret, whether it repeats some of the secret word for word."""
     is_about_typed: bool = False
-    """Whether it is about the words that an officer typed in its places, not about the author's."""
+    """Whether it is about a wording or a label that a person typed to replace its places."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -256,6 +256,16 @@ class CaseRules:
         """Return whether a label or a role holds something hidden. Anybody may come to read one."""
         if any(place.certain for _, place in self.find_passages(label, _PUBLIC)):
             return True
+        return self._has_hidden_words(label)
+
+    def select_with_hidden_words(self, labels: Collection[str]) -> list[str]:
+        """Return those of some labels that hold words which the whole case hides, in order."""
+        # Nearly always none does, and one search shows that.
+        if not self.words.binding or not self._has_hidden_words("\n".join(labels)):
+            return []
+        return sorted(filter(self._has_hidden_words, labels))
+
+    def _has_hidden_words(self, label: str) -> bool:
         for taken, span, certain in self.find_words(label, _REVIEWER):
             if GENERIC.issuperset(taken.parts):
                 continue  # labels are made of such words, which identify nobody

@@ -45,6 +45,7 @@ from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_table.following import follow_rules
 from services.redaction.handlers.rules.case_table.word_rules import WordRules, load_word_rules
 from services.redaction.handlers.rules.copies.closing import (
+    note_telling_labels,
     replace_telling_labels,
 )
 from services.redaction.handlers.rules.copies.live import (
@@ -249,7 +250,9 @@ def _apply_rules(
     changed_marks += settle_papers(case, touched, uow, vault)
     touched.update(_search_passages(case, touched, uow, vault))
     if have_rules_changed:
-        replace_telling_labels(CaseRules(case, join_transaction(uow), vault), uow, vault)
+        rules = CaseRules(case, join_transaction(uow), vault)
+        replace_telling_labels(rules, uow, vault)
+        note_telling_labels(rules, uow, vault)
     return changed_marks
 
 

@@ -2,8 +2,10 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from services.redaction.domain.case_table.terms import derive_id
+from services.redaction.domain.marks.decisions import fingerprint
 from services.redaction.domain.names import person_labels
 from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.names.person_labels import in_use
@@ -15,8 +17,10 @@ from services.redaction.domain.records import (
     Region,
 )
 from services.redaction.domain.spans import BY_HAND
+from services.redaction.handlers.documents.by_document import derive_from_documents
 from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.labels import REMOVED, open_labels, with_labels
+from services.redaction.handlers.documents.register.stored_register import open_salt
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.copies.stamps import stamp_case, stamp_documents
@@ -41,6 +45,31 @@ def replace_telling_labels(rules: CaseRules, uow: UnitOfWork, vault: Vault) -> N
     for label in identifying:
         person_labels.join(labeller, label, labeller.unused("Name"))
     uow.save(with_labels(record, labeller, vault))
+
+
+def note_telling_labels(rules: CaseRules, uow: UnitOfWork, vault: Vault) -> None:
+    """Have every copy compared if a label of the register has come to hold hidden words, or ceased.
+
+    Comparing them after every decision for the case would open all its documents each time.
+    """
+
+    def load(documents: Sequence[str]) -> dict[str, set[str]]:
+        entries = defaultdict(set)
+        for document, entry in uow.tally(Proposal, ("document", "entry"), document=documents):
+            entries[document].add(entry)
+        return entries
+
+    def join(by_document: Mapping[str, set[str]]) -> list[str]:
+        return sorted(set().union(*by_document.values()) - {""})
+
+    # The marks have the labels, so the register need not be opened.
+    labels = derive_from_documents(rules.case, uow, "entries", load, join)
+    telling = "\n".join(rules.select_with_hidden_words(labels))
+    digest = fingerprint(open_salt(rules.case, uow, vault), telling) if telling else None
+    record = uow.get(CaseRegister, rules.case)
+    if digest != record.telling_labels:
+        version = (record.labels_version or 0) + 1
+        uow.save(replace(record, telling_labels=digest, labels_version=version))
 
 
 def _list_typed_labels(case: str, labeller: Labeller, uow: UnitOfWork) -> set[str]:

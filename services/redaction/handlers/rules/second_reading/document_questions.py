@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 
 from services.redaction.domain.case_table.terms import derive_id
 from services.redaction.domain.copies.comparison import apply_within
-from services.redaction.domain.marks.decisions import fingerprint
+from services.redaction.domain.marks.decisions import accepted_spans, fingerprint
 from services.redaction.domain.passages.selections import (
     EVERYTHING,
     FileChoices,
@@ -19,6 +19,7 @@ from services.redaction.domain.passages.selections import (
 from services.redaction.domain.passages.taking_back import TAKEN_BACK, get_shared_key
 from services.redaction.domain.ranges import Covered, merge_ranges
 from services.redaction.domain.reading.model import Reading
+from services.redaction.domain.recipients.policy import Treatment, treatment
 from services.redaction.domain.records import Item, Proposal, Review
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.second_reading.residual import Risk, RiskKind, make_risk
@@ -166,6 +167,7 @@ class DocumentQuestions:
         risks = [
             *secrets.list_risks(audience, withheld),
             *self._ask_about_repeats(secrets, marks, audience, withheld),
+            *_ask_about_labels(secrets, marks, audience, withheld),
         ]
         if not self.omissions.is_record(item):
             risks += self._ask_about_typed(secrets, audience, withheld, risks)
@@ -289,6 +291,38 @@ class DocumentQuestions:
                     source=_describe_left_out(origin, names),
                     about=(LEFT_OUT,),
                 )
+
+
+def _ask_about_labels(
+    secrets: FileSecrets,
+    marks: Sequence[Proposal],
+    audience: Audience,
+    withheld: Sequence[Replacement],
+) -> Iterator[Risk]:
+    """Yield a question for each label of the register in a copy that says what the case hides.
+
+    Any other such label is replaced by a neutral one, but only people change the register.
+    """
+    rules, register = secrets.rules, secrets.register
+    if rules is None:
+        return
+    used = {mark.entry for mark in marks} & {entry.label for entry in register.entries}
+    gone = Covered((place.start, place.end) for place in withheld)
+    for label in rules.select_with_hidden_words(used):
+        places = [
+            (span.start, span.end)
+            for span in accepted_spans(marks)
+            if span.label == label and not gone.touches(span.start, span.end)
+            if treatment(span, audience, register) not in {Treatment.KEEP, Treatment.REMOVE}
+        ]
+        if places:
+            yield replace(
+                make_risk(f"{secrets.item.id} {label}", RiskKind.SECRET_SHOWN, places),
+                item=secrets.item.id,
+                source=f"The label {label} has such words. Change it on the register",
+                about=(label,),
+                is_about_typed=True,
+            )
 
 
 def _describe_left_out(origin: Origin, names: Mapping[str, str]) -> str:
