@@ -5,11 +5,13 @@ from types import MappingProxyType
 WITH_NAMES = "read-with-names"
 REDACTED_COPY = "read-redacted-copy"
 PUBLIC_READ = "public-read"
+CHECK_PAUSED = "check-paused-copy"
 
 _WORDS = MappingProxyType(
     {
         WITH_NAMES: "read it with names",
         REDACTED_COPY: "read a redacted copy",
+        CHECK_PAUSED: "decide about a paused copy",
         "release-read": "read what was shared with them",
         "review": "redact it or check the redaction",
         "fact-check": "check the facts in a redacted copy",

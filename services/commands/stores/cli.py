@@ -42,7 +42,7 @@ def copies_to_close() -> None:
     """After migrate, list the copies that the first start will close. Closes none.
 
     It prints two lists. One has the copies that will close because they show hidden words. The
-    other has the relatives' copies that stay open until a manager has checked them.
+    other has the relatives' copies that are paused until people have chosen their passages.
     """
     from services.commands.stores.closing_copies import print_copies_to_close
 

@@ -11,7 +11,7 @@ from shared.settings import load_settings
 
 _UNASKED = (
     "These relatives' copies show a passage that nobody was asked about. Unless it is named above, "
-    "each stays open until the manager closes it from the case's board:"
+    "each is paused until people have chosen its passages:"
 )
 
 

@@ -17,7 +17,7 @@ from services.storage.domain.records import (
 )
 from services.storage.sealing.copy_waits import find_waits, has_conversion_failed
 from shared.domain.errors import Conflict, Refused
-from shared.domain.purposes import PUBLIC_READ, REDACTED_COPY, WITH_NAMES
+from shared.domain.purposes import CHECK_PAUSED, PUBLIC_READ, REDACTED_COPY, WITH_NAMES
 from shared.domain.wrong_child import FileAccess
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import (
@@ -86,6 +86,8 @@ def _must_wait(
     # Only the manager takes a published report down.
     if actor.purpose == PUBLIC_READ or actor.id in _SERVICES_THAT_SEND_NOTHING:
         return False
+    if actor.purpose == CHECK_PAUSED:
+        return False  # The manager reads a relative's paused copy to decide what becomes of it.
     if has_conversion_failed(stored.case, uow):
         return True
     live = [wait for wait in waits.values() if not wait.is_closed]

@@ -175,7 +175,7 @@ def test_a_failure_pauses_that_case_alone_until_it_is_mended(case, monkeypatch, 
     assert "administrator has been told" in ask_for_register(case).json["detail"]
     assert get_release(case)["state"] == "paused"
     assert case.ask_storage("reviewer", "GET", file).json["code"] == "paused"
-    with pytest.raises(Conflict, match="checking this document"):
+    with pytest.raises(Conflict, match="is paused"):
         open_copy(case, Actor("notification", "panel-pack"))
     assert open_copy(case, Actor("public", PUBLIC_READ)).startswith(b"%PDF")
 

@@ -116,7 +116,7 @@ def test_only_a_copy_with_an_unasked_passage_is_listed_and_the_manager_is_told_o
     upgrade(case)
     assert case.exchange.said["copies.unasked"].body == {"copies": 1}
     assert list_rows(case) == [("H-02", "Father")]
-    assert UNASKED in case.read("note")
+    assert (case.read("note"), OTHER in case.read("answered")) == ("", True)
     upgrade(case)
     assert "copies.unasked" not in case.exchange.said
 
@@ -205,3 +205,23 @@ def test_a_copy_without_its_source_is_listed_with_a_warning_and_then_waits_for_n
     close_all(case)
     assert case.read("note") == ""
     assert case.exchange.said["document.progress"].body["total"] == 0
+
+
+def let_him_read(case):
+    """Send the form of the manager's other button, and return the answer's status."""
+    [listed] = open_list(case).xpath("//input[@name='listed']/@value")
+    address = list_address(case)
+    answer = case.exchange.send_form(case.make_id("manager"), address, address, reopen=listed)
+    case.settle()
+    return answer.status_code
+
+
+def test_the_manager_decides_only_about_a_copy_whose_source_is_destroyed(older):
+    """While two people can still choose its passages, one person cannot open it."""
+    assert let_him_read(older) != 303
+    assert older.read("note") == ""
+
+    older.destroy_sources()
+    assert let_him_read(older) == 303
+    assert UNASKED in older.read("note")
+    assert list_rows(older) == []

@@ -322,7 +322,7 @@ def test_a_repeat_is_a_line_for_the_public_and_leaves_a_published_report_up(case
 
 
 @pytest.mark.parametrize("is_answered", [True, False])
-def test_a_repeat_leaves_open_a_subject_access_answer_that_was_given(case, is_answered):
+def test_a_repeat_only_pauses_a_subject_access_answer_that_was_given(case, is_answered):
     """While the request is open, the copy closes and can be made again."""
     _set_request(case, is_open=True)
     _give(case, "note", MEETING, HERS)
@@ -332,12 +332,13 @@ def test_a_repeat_leaves_open_a_subject_access_answer_that_was_given(case, is_an
 
     _leave_out(case, "note", "termination", reason="third-party")
 
-    assert ("termination" in case.read("letter")) is is_answered
+    assert "termination" not in case.read("letter")
     if is_answered:
         questioned = case.exchange.said["edition.questioned"]
         assert (questioned.case, questioned.body["audience"]) == (case.id, "FAMILY:Father")
         assert questioned.body["open"]
         _give_reason(case, "letter")
+        assert "termination" in case.read("letter")
         rows = case.ask("officer", "GET", f"/cases/{case.id}/board")["documents"]
         assert "question" not in {row["stage"] for row in rows}
         assert "termination" in case.read("third")

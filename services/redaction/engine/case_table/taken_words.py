@@ -491,13 +491,23 @@ def _reads_as_taken(text: str, span: Span, taken: Taken) -> bool:
     is_abbreviation = here.isupper() and len(here) <= _INITIALS
     if is_abbreviation and span.category in PEOPLE and not is_given_name(here.lower()):
         return False  # Gwen Pritchard's initials are also "the GP"
-    # A capital says nothing at the start of a sentence, or among other capitals.
-    needs_capital = opens_sentence(*before(text, span.start)) or is_shouted(
-        text, span.start, span.end
+    return _reads_as_name(text, span.start, span.end)
+
+
+def may_be_everyday_words(text: str, start: int, end: int) -> bool:
+    """Return whether a name's words may have their everyday meaning here, as in "we hope"."""
+    is_everyday_text = all(
+        _is_everyday_part(fold_word(part)) for part in split_parts(text[start:end])
     )
-    if text[span.start].isupper() and not needs_capital:
+    return is_everyday_text and not _reads_as_name(text, start, end)
+
+
+def _reads_as_name(text: str, start: int, end: int) -> bool:
+    # A capital says nothing at the start of a sentence, or among other capitals.
+    needs_capital = opens_sentence(*before(text, start)) or is_shouted(text, start, end)
+    if text[start].isupper() and not needs_capital:
         return True
-    return is_mention(text, span.start, fold_word(taken.parts[0]))
+    return is_mention(text, start, fold_word(split_parts(text[start:end])[0]))
 
 
 def _list_capitalisations(spelling: str) -> set[str]:

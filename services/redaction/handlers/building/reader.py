@@ -78,6 +78,8 @@ class Offer:
     edition: Edition | None = None
     newer: str = ""
     withheld: bool = False
+    purpose: str = REDACTED_COPY
+    """Why the copy is opened, for the log."""
 
     @property
     def opens(self) -> bool:
@@ -130,7 +132,7 @@ def open_screen(
     """One screen; the opening is on the log first. Raises Invalid ``item-missing``."""
     item = _opened(offered)
     if offered.edition:
-        source = _open_copy(offered.edition, person, vault)
+        source = _open_copy(offered.edition, Actor(person, offered.purpose), vault)
         return released_screen(sandbox, source, offered.edition.file_type, number)
     return open_source_screen(item, number, person, vault)
 
@@ -156,7 +158,9 @@ def open_picture(
     """One page as a PNG, on the log first. Raises Invalid ``item-missing`` or ``page-missing``."""
     item = _opened(offered)
     if offered.edition and offered.edition.file_type == "pdf":
-        return released_picture(sandbox, _open_copy(offered.edition, person, vault), page)
+        return released_picture(
+            sandbox, _open_copy(offered.edition, Actor(person, offered.purpose), vault), page
+        )
     if offered.edition or not 1 <= page <= item.pages:
         raise Invalid("page-missing", "There is no such page.")
     actor = Actor(person, WITH_NAMES, str(page))
@@ -174,9 +178,9 @@ def _opened(offered: Offer) -> Item:
     return offered.item
 
 
-def _open_copy(edition: Edition, person: str, vault: Vault) -> Source:
+def _open_copy(edition: Edition, actor: Actor, vault: Vault) -> Source:
     """Logged as a whole: the pages of a copy need not be those of its source."""
-    return vault.open(edition.object, edition_context(edition), Actor(person, REDACTED_COPY))
+    return vault.open(edition.object, edition_context(edition), actor)
 
 
 def _flowing(reading: Reading, asked: int) -> Screen:

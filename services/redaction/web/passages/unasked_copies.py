@@ -20,6 +20,7 @@ from services.redaction.web.named import audience_named, documents_named
 from services.redaction.web.withholding.withhold import name_file
 from shared.domain.access.policy import Action
 from shared.domain.errors import Invalid
+from shared.domain.purposes import CHECK_PAUSED
 from shared.ports.unit_of_work import UnitOfWork
 from shared.reader.screens import number_in
 from shared.web.access.guard import get_case_target, guarded, identity
@@ -140,5 +141,5 @@ def _offer(desk: Desk, case: str, edition_id: str) -> reader.Offer:
                 if edition.id == edition_id and edition.state is EditionState.PROVED:
                     offer = reader.offer(edition.document, reader.View.NAMES, edition.item, uow)
                     if offer.names_allowed:
-                        return replace(offer, edition=edition)
+                        return replace(offer, edition=edition, purpose=CHECK_PAUSED)
     raise Invalid("item-missing", "This copy is closed, or you may not read it.")

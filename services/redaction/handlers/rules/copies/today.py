@@ -60,6 +60,7 @@ from services.redaction.domain.withholding.withheld import (
     concerns,
     is_asked_afresh,
 )
+from services.redaction.engine.case_table.taken_words import may_be_everyday_words
 from services.redaction.engine.passages.hints import Hint
 from services.redaction.engine.recipients.subject_access import RequestersCopy, plan_requesters_copy
 from services.redaction.handlers.documents.by_document import find_proposals
@@ -374,7 +375,9 @@ class DocumentToday:
         text, questions = self._open_reading(item).text, {}
         for recipient, risks in self._questions.ask_about_file(item, marks, readers):
             audience = recipient.audience
-            questions[audience] = [self._describe_risk(risk, audience, unsure) for risk in risks]
+            questions[audience] = [
+                self._describe_risk(risk, text, audience, unsure) for risk in risks
+            ]
             questions[audience] += self._list_other_people(item, marks, audience)
             if not recipient.is_requester:
                 questions[audience] += self._list_taken_back_in_request(item, audience)
@@ -452,7 +455,7 @@ class DocumentToday:
         return find_hidden_late_names(review.case, [review.id], self._uow).get(review.id, set())
 
     def _describe_risk(
-        self, risk: Risk, audience: Audience, unsure: set[tuple[int, int]]
+        self, risk: Risk, text: str, audience: Audience, unsure: set[tuple[int, int]]
     ) -> Question:
         """Describe a risk. ``unsure`` are the places of the doubtful matches of the register."""
         is_answered = (risk.id, str(audience)) in self._answered
@@ -464,7 +467,10 @@ class DocumentToday:
         is_repeat = bool(shared_key) or risk.about == (LEFT_OUT,)
         is_secret = (risk.kind is RiskKind.SECRET_SHOWN and not is_repeat) or risk.is_quotation
         is_hidden_name = (
-            risk.kind is RiskKind.NAME_FOUND_LATER and risk.id in self._hidden_late_names
+            risk.kind is RiskKind.NAME_FOUND_LATER
+            and risk.id in self._hidden_late_names
+            # That "hope" is the Hope whom an officer redacted is only a guess.
+            and not all(may_be_everyday_words(text, start, end) for start, end in risk.places)
         )
         return Question(
             id=risk.id,
