@@ -15,6 +15,7 @@ from services.commands.demo.stories.client import Player, wait_for
 from services.commands.doctor.check import BROKEN, OK
 from services.commands.doctor.conversions import check_conversions
 from shared.settings import Settings
+from tests.builders.upgrade.paused_copies import await_search, lift_pauses_in_vault
 from tests.environment import get_model_settings
 from tests.installations import PROJECT
 from tests.servers import absent, program
@@ -110,6 +111,8 @@ def run_site(source: Path, settings: Settings) -> Iterator[None]:
             wait_until_up(settings, process)
             if source == PROJECT:
                 wait_for("the cases' conversion", lambda: _are_cases_converted(settings))
+                await_search(settings)
+                lift_pauses_in_vault(settings)
             yield
             await_rest(source, settings)
         finally:
