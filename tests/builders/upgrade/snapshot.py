@@ -137,6 +137,8 @@ def _differs_on_purpose(before: Any, after: Any, place: str) -> bool:
     """Return whether today's answer differs only in something that is not the case's data."""
     if place.endswith(".can_read_again"):
         return after is True  # a newer reader is offered for a scan
+    if re.search(r"/board'\)\.documents\[\d+\]\.(marks|decided)$", place):
+        return after > before  # The upgrade searches a document that a relative has again.
     if "/whole-record.pdf" in place:
         return place.rpartition(".")[2] in _OF_RENAMED_DEADLINES
     return isinstance(before, str) and _reword(before) == after

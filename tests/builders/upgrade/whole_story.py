@@ -138,6 +138,8 @@ def read_everything(
 
 def check_nothing_is_lost(story: ReviewStory, before: dict[tuple[str, str], Any]) -> None:
     """Each reader gets at each path all that they got before."""
+    # The list of possible names holds only guesses, which the upgrade's search makes again.
+    before = {key: got for key, got in before.items() if not key[1].endswith("/table/words")}
     after, unsettled = {}, list(before)
     deadline = time.monotonic() + PATIENCE
     while unsettled and time.monotonic() < deadline:  # typed text is hidden until it is checked
