@@ -1,4 +1,4 @@
-"""Repeated pages in a browser: named, their differences underlined, and skipped where checked."""
+"""Repeated pages in a browser: named, and their differences underlined."""
 
 from random import Random
 
@@ -21,7 +21,7 @@ PAGES = [
 ]
 
 
-def test_only_the_page_that_differs_is_left_to_see(site, opened):  # noqa: F811
+def test_a_repeated_page_is_named_and_has_the_decisions(site, opened):  # noqa: F811
     """The decisions have carried over, the added word is underlined, and a link leads back."""
     officer = opened(pdf_text(PAGES))
     site.hear("document.named", document="doc-1", reference="H-03", purpose="health", audience="")
@@ -32,11 +32,11 @@ def test_only_the_page_that_differs_is_left_to_see(site, opened):  # noqa: F811
 
     page.goto("/documents/doc-2")
     settle(page)
-    officer.reads("The same as H-03, page 1. It was checked there.")
+    officer.reads("The same as H-03, page 1.")
     assert page.locator("[data-state=open][data-mark]").count() == 0
-    assert page.locator(".workbench-page:not([data-seen])").count() == 1
     officer.look("the same page")
-    page.keyboard.press("n")
+    page.goto("/documents/doc-2?page=2")
+    settle(page)
     officer.reads("Partly the same as H-03, page 2. What differs is underlined.")
     assert page.locator("[data-difference]").count() == 1
     officer.look("a near copy")

@@ -5,9 +5,10 @@ from random import Random
 
 import pytest
 
+from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.reading.model import EditionKind
 from services.redaction.domain.records import EditionState
-from tests.builders.redaction.room import APPROVER, worded_pages
+from tests.builders.redaction.room import APPROVER, OFFICER, worded_pages
 from tests.builders.redaction.site import reading_site
 from tests.builders.redaction.workbench import Bench
 
@@ -50,14 +51,13 @@ def count_copies(bench):
 
 @pytest.fixture
 def bundles(make_database, clock):
-    """Two bundles that share their first page; the second was spared it, and is released."""
+    """Two bundles that share their first page; 0.7.0 spared the second that page, and released it."""
     site = reading_site(make_database, clock)
     first = add_bundle(site, "doc-1", LETTER, *map(make_page, (1, 2, 3)))
     second = add_bundle(site, "doc-2", LETTER, *map(make_page, (4, 5, 6)))
     submit(first)
-    assert get_page(second)["seen"]
     second.do("seen", item=second.item, pages=[2, 3, 4])
-    submit(second, look=False)
+    submit_as_spared(second)
     site.approve("doc-2")
     site.work()
     assert count_copies(second) == 1
@@ -75,3 +75,12 @@ def submit(bench: Bench, *, look: bool = True) -> None:
 def get_page(bench: Bench) -> dict:
     """The first page as the workbench has it."""
     return bench.view["items"][0]["pages"][0]
+
+
+def submit_as_spared(bench: Bench) -> None:
+    """Submit as releases up to 0.7.0 did, which let an officer skip a page that a colleague saw."""
+    submit(bench, look=False)
+    with bench.site.units() as uow:
+        for page in uow.find(PageCopy, document=bench.document, same=True):
+            uow.save(replace(page, checked_by=OFFICER))
+        uow.commit()

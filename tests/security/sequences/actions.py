@@ -35,7 +35,6 @@ from tests.security.sequences.model import (
     Document,
     File,
     Withholding,
-    list_marks,
 )
 
 Choices = Sequence[tuple[str, ...]]
@@ -253,15 +252,14 @@ def submit(case: Case, name: str) -> None:
     paths = {one["id"]: one["path"] for one in case.ask_about(name, "officer", "GET")["items"]}
     assert sorted(paths[item["id"]] for item in shown["items"]) == sorted(files)
     for item in shown["items"]:
-        for page, passages in zip(item["pages"], files[paths[item["id"]]].pages, strict=True):
+        assert len(item["pages"]) == len(files[paths[item["id"]]].pages)
+        for page in item["pages"]:
             if not page["seen"]:
                 case.change(name, "seen", item=item["id"], pages=[page["number"]])
-                document.looked_at |= list_marks(passages)
             if page["unread"] and not page["checked"]:
                 case.change(name, "checked", item=item["id"], page=page["number"])
     case.ask_about(name, "officer", "POST", "/decisions/rest")
     case.ask_about(name, "officer", "POST", "/submission")
-    document.checked = set(document.looked_at)
 
 
 def send_back(case: Case, name: str) -> None:
@@ -493,19 +491,12 @@ def _offer_uploads(case: Case) -> Choices:
 
 
 def _offer_take_outs(case: Case) -> Choices:
-    """Most often on a page that has spared another document a look."""
-    documents = case.model.documents
-    spared = {
-        m for one in documents.values() if one.approvals for p in one.list_spared() for m in p
-    }
+    """Most often in one document only."""
     return [
         (name, mark, *reach)
         for name in case.list_documents(_OPEN, _SENT_ON)
         for mark in _list_telling_words(case, name)
-        for reach in (
-            ("everywhere",),
-            *[()] * (20 if mark in spared & documents[name].checked else 3),
-        )
+        for reach in (("everywhere",), (), (), ())
     ]
 
 

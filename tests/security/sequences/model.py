@@ -92,7 +92,7 @@ class File:
 
 @dataclass(slots=True)
 class Approval:
-    """For one recipient. ``lapsed`` are marks that were taken back, or whose page's check ended.
+    """For one recipient. ``lapsed`` are marks that were taken back or undone.
 
     The second reader gave ``reasons_for`` registered marks. Those ``shown_anyway`` got a reason
     although the question said that they are withheld elsewhere.
@@ -105,7 +105,7 @@ class Approval:
 
 @dataclass(slots=True)
 class Document:
-    """One version. ``checked`` are the marks on pages that an officer saw and has sent on.
+    """One version.
 
     What is ``taken_out`` is so in later versions too. What is ``covered`` is not: the officer is
     told to draw the box again. ``kept`` has the neighbours whom an officer kept on its page, and
@@ -120,8 +120,6 @@ class Document:
     taken_out: set[str] = field(default_factory=set)
     covered: set[str] = field(default_factory=set)
     stopped_withholding: bool = False
-    looked_at: set[str] = field(default_factory=set)
-    checked: set[str] = field(default_factory=set)
     approvals: dict[str, Approval] = field(default_factory=dict)
     kept: dict[str, bool] = field(default_factory=dict)
     out_here: set[str] = field(default_factory=set)
@@ -133,11 +131,6 @@ class Document:
     """Whether it was withdrawn or replaced before it was read, so that it was never unpacked."""
     left_out: dict[str, set[str]] = field(default_factory=dict)
     """For each relative for whom an officer has worked on its passages, the marks not chosen."""
-
-    def list_spared(self) -> list[frozenset[str]]:
-        """The marks of each page that no officer saw in this document."""
-        pages = (list_marks(page) for _, file in self.file.walk() for page in file.pages)
-        return [page for page in pages if not page <= self.looked_at]
 
     def list_versions(self) -> list[Document]:
         """Itself and all that came before it."""
@@ -354,18 +347,6 @@ class Model:
             if decision and not decision.keep and (decision.agreed or not is_lifting):
                 hidden.add(mark)
         return hidden
-
-    def note_lapses(self) -> None:
-        """After each step: a spared page shows no more than a page that was checked and stands."""
-        standing = [one for one in self.documents.values() if not (one.withdrawn or one.replaced)]
-        for document in self.documents.values():
-            for page, approval in product(document.list_spared(), document.approvals.values()):
-                sources = [one for one in standing if page <= one.checked]
-                for mark in page:
-                    if not sources:
-                        approval.lapsed[mark] = "no longer checked there"
-                    elif all(mark in one.taken_out | one.covered for one in sources):
-                        approval.lapsed[mark] = "taken out where it was checked"
 
     def find_rule(self, recipient: str, name: str, mark: str) -> str:
         """The rule that keeps a mark of a document from a recipient; empty if they may open it."""

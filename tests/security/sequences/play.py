@@ -82,7 +82,6 @@ def _take_step(case: Case, step: str, outcome: Outcome) -> bool:
         return False
     finally:
         case.exchange.deliver()
-    case.model.note_lapses()
     while case.exchange.failures:
         leak = Leak("every event takes effect", case.exchange.failures.pop(), lasting=True)
         outcome.leaks.setdefault(leak, (len(outcome.steps), leak.what))

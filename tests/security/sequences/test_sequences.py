@@ -74,10 +74,10 @@ KNOWN = {
         f"upload A photo red; read A; submit A; twin B A; read B; {share('B')}; "
         "withhold A whole father"
     ),
-    "a spared page after the later correction": (
+    "a repeated page after the later correction": (
         f"{_BUNDLES}; {share('B')}; send-back A; take-out A red1; {share('A')}; {share('B')}"
     ),
-    "a spared page whose source is withdrawn": f"{_BUNDLES}; {share('B')}; withdraw A",
+    "a repeated page whose source is withdrawn": f"{_BUNDLES}; {share('B')}; withdraw A",
     "two quick corrections": f"{_NOTE}; correct B A; correct C B; read C; read B",
     "a correction withdrawn while it is read": f"{_NOTE}; correct B A; withdraw B; read B",
     "a correction that waits for a worker": f"{_NOTE}; correct B A queued",

@@ -25,8 +25,8 @@ class PageCopy:
     """A page that stands elsewhere in its case; see ``domain.repeated_pages``. Numbers only.
 
     ``identical`` files have the same bytes. ``runs`` are threes and ``differences`` pairs, one
-    after another. ``checked_by`` submitted the other file, if this page was spared a look for
-    that; ``handlers.rules.checked_pages`` says whether it still is. ``stretches`` are threes
+    after another. ``checked_by`` submitted the other file, if a release up to 0.7.0 spared this
+    page a look for that. ``stretches`` are threes
     too, of a page that is the ``same``; release 0.3.0 kept none.
     """
 

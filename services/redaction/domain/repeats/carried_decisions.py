@@ -79,18 +79,6 @@ class DecidedFile:
                 self._by_place[*place, theirs.category] = made
                 yield made, own is None
 
-    def hides_as_much(self, source: DecidedFile, run: Run) -> bool:
-        """Whether all that is taken out of a run of ``source`` is taken out here, and alike.
-
-        The same letters are not enough: some recipients read a date, and none a removed one.
-        """
-        for theirs, place in self._find_decided(source, run):
-            own = self._by_place.get((*place, theirs.category)) if place else None
-            hidden = theirs.state is ProposalState.ACCEPTED
-            if hidden and (own is None or _describe_mark(own) != _describe_mark(theirs)):
-                return False
-        return True
-
     def _find_decided(
         self, source: DecidedFile, run: Run
     ) -> Iterator[tuple[Proposal, tuple[int, int] | None]]:
@@ -136,8 +124,3 @@ def _decide_alike(own: Proposal, theirs: Proposal) -> Proposal:
     if theirs.detector == BY_HAND and theirs.state is ProposalState.ACCEPTED:
         return replace(own, **{name: getattr(theirs, name) for name in _GIVEN})
     return carry_forward([own], [replace(theirs, id=own.id, anchor=own.anchor)])[0]
-
-
-def _describe_mark(mark: Proposal) -> tuple[object, ...]:
-    """All that decides what a recipient reads in a mark's place."""
-    return mark.state, mark.label, mark.entry, mark.detector in {BY_HAND, BY_SENDER}

@@ -43,11 +43,6 @@ def list_unmatched(copy: PageCopy, source: Hidden, own: Hidden) -> Iterator[date
             yield passage.withheld_at
 
 
-def has_passage(copy: PageCopy, source: Hidden) -> bool:
-    """Whether anything on the source's page is withheld from anybody."""
-    return any(_find_passage(one, copy) for one in source.passages)
-
-
 def hides_from_everybody(category: str, detector: str) -> bool:
     """Whether an accepted mark of this kind is replaced in the copy of every audience."""
     return detector == BY_HAND or category not in READ_BY_SOME

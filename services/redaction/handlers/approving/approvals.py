@@ -62,7 +62,7 @@ from services.redaction.handlers.rules.copies.records import (
 )
 from services.redaction.handlers.rules.reconciling import ask_worker, compare_copies
 from services.redaction.handlers.rules.repeats.checked_pages import (
-    keep_relied_on,
+    forget_skipped,
     require_still_checked,
 )
 from shared.domain.copies.audience import Audience
@@ -94,7 +94,7 @@ def submit(
         current_spots(review, uow),
     )
     _require_main_file(review, uow)
-    keep_relied_on(review, uow)
+    forget_skipped(review, uow)
     submitted = replace(
         review, state=ReviewState.SUBMITTED, submitted_by=person, submitted_at=clock.now()
     )

@@ -542,7 +542,7 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "pages": pages,
         "paged": bool(reading and page <= len(reading.pages)),
         "blocks": views.shown_blocks(reading, proposals, page, withheld) if reading else (),
-        "first_shown": first_shown and not (repeats and repeats.checked),
+        "first_shown": first_shown,
         "unseen": unseen,
         "faults": _find_faults(desk, sight.review) if deciding else [],
         "repeats": repeats,

@@ -200,7 +200,6 @@ class RepeatsSchema(Schema):
     item = fields.String()
     page = fields.Integer()
     same = fields.Boolean()
-    checked = fields.Boolean()
     differences = fields.List(fields.List(fields.Integer()))
     heading = fields.String()
     advice = fields.String()

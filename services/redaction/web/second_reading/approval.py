@@ -22,7 +22,7 @@ from services.redaction.handlers.approving import approvals, second_reading
 from services.redaction.handlers.approving.approved_selections import load_selections
 from services.redaction.handlers.approving.questions.clearance import Clearance
 from services.redaction.handlers.approving.second_reading import Change, Copies
-from services.redaction.handlers.deciding.marks.page_views import list_checked_elsewhere, unseen
+from services.redaction.handlers.deciding.marks.page_views import unseen
 from services.redaction.handlers.documents.papers.own_papers import is_paper
 from services.redaction.handlers.documents.recipients.choices import list_chosen
 from services.redaction.handlers.documents.selections import list_answered_passages
@@ -245,7 +245,6 @@ def _page(
     approving = waits and not own_work and may(Action.REDACTION_APPROVE, Target(case=review.case))
     with desk.units() as uow:
         copies, never_shown = second_reading.copies_of(review, uow), len(unseen(review, uow))
-        checked_elsewhere = len(list_checked_elsewhere(review, uow))
         note = approvals.sent_back_note(review, uow, desk.vault, answered=waits)
     offered = dict(recipients_of(desk, review))
     looked, apart = _look_for_ticked(desk, review, list(offered))
@@ -276,7 +275,6 @@ def _page(
         approving=approving,
         following=next_document(desk, review, approving=True) if approving else None,
         never_shown=never_shown,
-        checked_elsewhere=checked_elsewhere,
         held_back=sum(1 for item in sight.items if item.state == "quarantined"),
         note=note,
         changes=changes and sides.changes_shown(changes, read),

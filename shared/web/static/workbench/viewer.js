@@ -41,8 +41,7 @@ function showRepeats({ page: { repeats }, element }) {
   before?.remove();
   if (!repeats) return;
   const href = `${window.location.pathname.replace(/(\/documents\/).*/, `$1${repeats.document}`)}?${new URLSearchParams({ item: repeats.item, page: repeats.page })}`;
-  const kind = repeats.checked ? "checked" : "open";
-  element.firstElementChild.after(el("p", { "data-repeats": kind }, el("a", { class: "workbench-link", href }, repeats.heading), `. ${repeats.advice}`));
+  element.firstElementChild.after(el("p", { "data-repeats": "yes" }, el("a", { class: "workbench-link", href }, repeats.heading), `. ${repeats.advice}`));
 }
 
 /** Events: "seen" (detail: a page), "moved", "signed-out". */

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from services.redaction.domain.copies.approved import ApprovedCopy
-from services.redaction.domain.marks.workbench_records import PageCopy, PageViews
+from services.redaction.domain.marks.workbench_records import PageViews
 from services.redaction.domain.passages.selection_records import Selection, SelectionState
 from services.redaction.domain.recipients.choices import Assignment, walk_versions
 from services.redaction.domain.records import (
@@ -261,27 +261,17 @@ def measure_progress(
 ) -> dict[str, Progress]:
     """By document: pages shown and proposals decided, over all readable files.
 
-    A page that an officer checked in another document, which is sent on, counts as seen. The
-    ``needless`` marks count as decided.
+    The ``needless`` marks count as decided.
     """
     current = {(one.id, one.version) for one in reviews}
     ids = [one.id for one in reviews]
     rows = uow.tally(Item, ("document", "version", "id", "pages"), document=ids, state="read")
     files = {item: (key, pages) for key, version, item, pages in rows if (key, version) in current}
     views = {one.id: one for one in uow.find(PageViews, document=ids)}
-    seen = defaultdict(set, {key: set(one.seen) for key, one in views.items()})
-    copies = uow.tally(
-        PageCopy, ("source_document", "checked_by", "item", "page"), document=ids, same=True
-    )
-    sources = {source for source, checked_by, _, _ in copies if checked_by}
-    sent_on = uow.tally(Review, ("id",), id=tuple(sources), state=ReviewState.SUBMITTED)
-    for source, checked_by, item, page in copies:
-        if checked_by and (source,) in sent_on:
-            seen[item].add(page)
     sums: dict[str, Counter[str]] = defaultdict(Counter)
     for item, (key, pages) in files.items():
         sums[key].update(pages=views[item].pages if item in views else pages or 1)
-        sums[key].update(seen=len(seen[item]))
+        sums[key].update(seen=len(views[item].seen) if item in views else 0)
     for (item, state), count in uow.tally(Proposal, ("item", "state"), item=tuple(files)).items():
         sums[files[item][0]].update(marks=count, decided=count * (state != ProposalState.OPEN))
     for mark in needless:

@@ -1,14 +1,13 @@
 """Which pages a second reader was shown, and which are new to them.
 
-A page is new unless a second reader, who is no author of its document, saw it or the same page of
-another file with the decisions that it has now. What has only been withheld since, by a second
-reader or as a repeat, makes no page new.
+A page is new unless a second reader, who is no author of its document, saw it with the decisions
+that it has now. What has only been withheld since, by a second reader or as a repeat, makes no page
+new.
 """
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 
-from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.reading.pagination import Pagination, ShownPage
 from services.redaction.domain.records import (
@@ -96,11 +95,7 @@ def list_unseen(
     A file has none while a copy of it is approved with today's decisions, by whatever route. That
     is not so for a relative's or the public's: its second reader need not have seen the rest.
     """
-    copies: dict[tuple[str, int], list[PageCopy]] = {}
-    for copy in uow.find(PageCopy, document=review.id, same=True):
-        copies.setdefault((copy.item, copy.page), []).append(copy)
-    files = {one.source_item for its in copies.values() for one in its}
-    found = uow.find(SecondView, item=tuple(files | {item.id for item in readings}))
+    found = uow.find(SecondView, item=tuple(item.id for item in readings))
     authors = document_authors(review, uow) | writers_of(review.id, uow) if found else set()
     views = {(one.item, one.page): one for one in found if one.seen_by not in authors}
     unseen: list[tuple[str, int]] = []
@@ -109,7 +104,7 @@ def list_unseen(
         for page in Pagination(reading).pages:
             key, now = (item.id, page.number), decisions.list_lines(page)
             seen = key in views and _is_unchanged(_parse(views[key].decisions), _parse(now))
-            if not (seen or any(_is_seen_there(one, now, views) for one in copies.get(key, ()))):
+            if not seen:
                 new.append(key)
         approved = uow.find(Edition, item=item.id, state=LIVE) if new else []
         whole_copies = [
@@ -122,36 +117,9 @@ def list_unseen(
     return tuple(unseen)
 
 
-def _is_seen_there(
-    copy: PageCopy, now: Sequence[str], views: Mapping[tuple[str, int], SecondView]
-) -> bool:
-    """Whether the source of a page was seen with the decisions ``now``, word for word."""
-    sources = [(copy.source_item, page) for page in copy.source_pages]
-    if not sources or not all(one in views for one in sources):
-        return False
-    seen = [line for one in sources for line in views[one].decisions]
-    if copy.identical:
-        return _is_unchanged(_parse(seen), _parse(now))
-    stretches = copy.list_stretches()
-    if not stretches or any(line.startswith(_BOX) for line in (*seen, *now)):
-        return False
-    there = _move(seen, [(start, length) for _, start, length in stretches])
-    here = _move(now, [(start, length) for start, _, length in stretches])
-    return _is_unchanged(set(there), set(here))
-
-
 def _parse(lines: Iterable[str]) -> set[_Decision]:
     parts = (line.split("|", 3) for line in lines)
     return {(kind, (start, end), detail) for kind, start, end, detail in parts}
-
-
-def _move(lines: Iterable[str], stretches: Sequence[tuple[int, int]]) -> Iterator[_Decision]:
-    """The decisions with their places counted within each stretch of equal text."""
-    for kind, first, last, detail in (line.split("|", 3) for line in lines):
-        for number, (at, length) in enumerate(stretches):
-            start, end = max(0, int(first) - at), min(length, int(last) - at)
-            if start < end:
-                yield kind, (number, start, end), detail
 
 
 def _is_unchanged(seen: Collection[_Decision], now: Collection[_Decision]) -> bool:

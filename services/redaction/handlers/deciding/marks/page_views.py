@@ -8,7 +8,6 @@ from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.reading.pagination import Pagination
 from services.redaction.domain.records import Item, Review
 from services.redaction.handlers.documents.reviews import current_items
-from services.redaction.handlers.rules.repeats.checked_pages import list_checked
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -33,26 +32,18 @@ def mark_seen(item: Item, reading: Reading, pages: Iterable[int], *, uow: UnitOf
 
 
 def views_of(review: Review, uow: UnitOfWork) -> list[tuple[Item, PageViews]]:
-    """Each readable file with its pages. Those that were checked elsewhere count as seen.
+    """Each readable file with its pages.
 
     One that release 0.1.0 read and nobody has opened since counts its printed pages, or one.
     """
     known = {one.id: one for one in uow.find(PageViews, document=review.id)}
-    checked = list_checked_elsewhere(review, uow)
     found = []
     for item in current_items(review, uow):
         if item.state != "read":
             continue
         own = known.get(item.id) or PageViews(item.id, review.id, review.case, item.pages or 1, ())
-        seen = {*own.seen, *(page for key, page in checked if key == item.id)}
-        found.append((item, replace(own, seen=tuple(sorted(seen)))))
+        found.append((item, own))
     return found
-
-
-def list_checked_elsewhere(review: Review, uow: UnitOfWork) -> set[tuple[str, int]]:
-    """Files and pages that are the same in a document which an officer checked and submitted."""
-    current = {item.id for item in current_items(review, uow)}
-    return {(one.item, one.page) for one in list_checked(review, uow) if one.item in current}
 
 
 def unseen(review: Review, uow: UnitOfWork) -> list[tuple[Item, int]]:

@@ -1,16 +1,14 @@
 """Gives the copies of a page the decisions on it, once its own document is submitted.
 
-A copy then needs no look of its own only if it is the same, an officer was shown the other page,
-and everything that is hidden there is hidden here. Its second reader and its proof are its own.
+Both readers still look at each copy, since a name that was missed once would be missed twice.
 """
 
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import replace
 
 from services.redaction.domain.marks.regions import carried_regions
 from services.redaction.domain.marks.term_records import FOR_CASE
-from services.redaction.domain.marks.workbench_records import PageCopy, PageViews
+from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.records import (
     UNDER_REVIEW,
@@ -61,15 +59,10 @@ def carry_over(copies: Sequence[PageCopy], words: OpenWords, uow: UnitOfWork) ->
         if PARTNERSHIP in {own.agency, theirs.agency}:
             continue  # what is kept in a letter is kept for the one person whom it is to
         file, other = _load_decided(item, words, uow), _load_decided(source, words, uow)
-        checked: set[int] = set()
         if file and other:
             _carry_marks(file, other, pages, uow)
             if pages[0].identical:
                 _carry_boxes(item, source, uow)
-            checked = _list_checked(file, other, pages, uow)
-        for one in pages:
-            if (by := theirs.submitted_by if one.page in checked else "") != one.checked_by:
-                uow.save(replace(one, checked_by=by))
         changed[own.case].add(own.id)
     for case, documents in changed.items():
         compare_copies(case, documents, uow)
@@ -108,21 +101,3 @@ def _carry_boxes(item: Item, source: Item, uow: UnitOfWork) -> None:
     for spot in set(carried.spots) - set(spots):
         uow.save(spot)
     uow.add_all(carried.regions)
-
-
-def _list_checked(
-    file: DecidedFile, source: DecidedFile, pages: Sequence[PageCopy], uow: UnitOfWork
-) -> set[int]:
-    """The pages that were seen in the source and have its marks, with the same labels.
-
-    Boxes and withheld passages are compared at each use, by ``checked_pages.list_checked``.
-    """
-    seen = {page for one in uow.find(PageViews, id=source.item.id) for page in one.seen}
-    file = DecidedFile(file.item, file.words, uow.find(Proposal, item=file.item.id))  # as stored
-    return {
-        one.page
-        for one in pages
-        if one.same
-        and seen >= set(one.source_pages)
-        and all(file.hides_as_much(source, run) for run in one.list_runs())
-    }

@@ -24,7 +24,7 @@ from services.redaction.domain.repeats.repeated_pages import (
 from services.redaction.handlers.documents.by_document import derive_from_documents
 from services.redaction.handlers.documents.case_files import list_files
 from services.redaction.handlers.documents.reviews import open_reading
-from services.redaction.handlers.rules.repeats.checked_pages import list_checked, list_hidden_there
+from services.redaction.handlers.rules.repeats.checked_pages import list_hidden_there
 from shared.domain.errors import Corrupt, Invalid, Refused
 from shared.observe.log import logger
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -221,13 +221,12 @@ def _record(
 
 @dataclass(frozen=True, slots=True)
 class CopiedPage:
-    """What an officer is told of a page that stands elsewhere; ``checked``: it needs no look."""
+    """What an officer is told of a page that stands elsewhere."""
 
     document: str
     item: str
     page: int
     same: bool
-    checked: bool
     differences: list[tuple[int, int]]
     heading: str
     advice: str
@@ -243,37 +242,35 @@ def describe_copies(review: Review, uow: UnitOfWork) -> dict[tuple[str, int], Co
     reviews, titles = {(one.id, one.version): one for one in live}, titles_of(sources, uow)
     names = {one.id: titles[one.id].reference or f"Document {one.number}" for one in live}
     paths = {one.id: one.path for one in uow.find(Item, document=sources)}
-    spared, ranked = {one.id for one in list_checked(review, uow)}, []
+    ranked = []
     found = [one for one in found if (one.source_document, one.source_version) in reviews]
-    behind = list_hidden_there([one for one in found if one.id not in spared], uow)
+    behind = list_hidden_there(found, uow)
     for one in found:
         number = reviews[one.source_document, one.source_version].number
-        rank = (one.id in spared, one.id in behind, one.same, sum(one.runs[2::3]), -number)
+        rank = (one.id in behind, one.same, sum(one.runs[2::3]), -number)
         ranked.append((rank, one))
     ranked.sort(key=lambda entry: entry[0])
     return {
         (one.item, one.page): _describe_copy(
-            one, names[one.source_document], paths[one.source_item], checked=rank[0], behind=rank[1]
+            one, names[one.source_document], paths[one.source_item], behind=rank[0]
         )
         for rank, one in ranked
     }
 
 
-def _describe_copy(
-    copy: PageCopy, name: str, path: str, *, checked: bool, behind: bool
-) -> CopiedPage:
+def _describe_copy(copy: PageCopy, name: str, path: str, *, behind: bool) -> CopiedPage:
     first, last = copy.source_pages[0], copy.source_pages[-1]
     part = "" if path == "0" else f", part {path[2:]}"
     pages = f"page {first}" if first == last else f"pages {first} to {last}"
     if behind:
         opening, advice = "The same as", "More is hidden there than here. Compare the two."
     elif copy.same:
-        opening, advice = "The same as", "It was checked there." if checked else ""
+        opening, advice = "The same as", "Check it here too."
     elif copy.differences:
         opening, advice = "Partly the same as", "What differs is underlined. Check the whole page."
     else:
         opening, advice = "The same words as", "Check the page for pictures and handwriting."
     return CopiedPage(
-        copy.source_document, copy.source_item, first, copy.same, checked,
+        copy.source_document, copy.source_item, first, copy.same,
         copy.list_differences(), f"{opening} {name}{part}, {pages}", advice,
     )  # fmt: skip

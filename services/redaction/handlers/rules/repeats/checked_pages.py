@@ -1,11 +1,11 @@
-"""Works out which repeated pages count as checked, from today's decisions on both documents.
+"""Opens a document again when a page that it repeats has changed.
 
-A ``PageCopy`` says that a page repeats a page of another file, its source. The officer need not
-look at it if a colleague checked the source, and all that is hidden there is hidden here too.
+A ``PageCopy`` says that a page repeats a page of another file, its source. A submitted document is
+opened again, and its copies are withdrawn, once the source hides something that it shows. A
+document that was sent back loses the copies that it still has.
 
-A submitted document is opened again, and its copies are withdrawn, once the source hides something
-that it shows, or once a source that it relied on is gone. A document that was sent back loses the
-copies that it still has.
+Releases up to 0.7.0 let an officer skip such a page, and stored that in ``checked_by``. Nobody saw
+it in that document, so it is also opened again once its source is gone.
 """
 
 from collections import defaultdict
@@ -28,7 +28,7 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.repeats.carried_decisions import MarkIndex
-from services.redaction.domain.repeats.checked_pages import Hidden, has_passage, list_unmatched
+from services.redaction.domain.repeats.checked_pages import Hidden, list_unmatched
 from services.redaction.domain.second_reading.records import NamedPlace, Why
 from services.redaction.domain.withholding.secret_records import SecretSearch
 from services.redaction.domain.withholding.withheld import Passage
@@ -43,28 +43,6 @@ _LoadHidden = Callable[[str], Hidden]
 """A function that returns what is hidden in the file with a given id."""
 
 
-def list_checked(review: Review, uow: UnitOfWork) -> list[PageCopy]:
-    """Return the pages of a document that need no look of their own now.
-
-    An officer saw the same page and submitted it, nothing on it is withheld, and all that is hidden
-    there is hidden here.
-    """
-    repeated = uow.find(PageCopy, document=review.id, same=True)
-    spared = [page for page in repeated if page.checked_by]
-    sources = _load_sources(spared, uow)
-    load_hidden = _make_loader(uow)
-    checked = []
-    for page in spared:
-        source = sources.get(page.id)
-        if source is None or source.state is not ReviewState.SUBMITTED:
-            continue
-        if has_passage(page, load_hidden(page.source_item)):
-            continue
-        if not _list_hidden_only_in_source(page, load_hidden):
-            checked.append(page)
-    return checked
-
-
 def list_hidden_there(copies: Sequence[PageCopy], uow: UnitOfWork) -> set[str]:
     """Return the ids of those pages that are the same as a page on which a person hid more."""
     load_hidden = _make_loader(uow)
@@ -76,11 +54,10 @@ def list_hidden_there(copies: Sequence[PageCopy], uow: UnitOfWork) -> set[str]:
     return page_ids
 
 
-def keep_relied_on(review: Review, uow: UnitOfWork) -> None:
-    """Forget, at submission, the checks that spare no page now, so that none is relied on later."""
-    still_checked = {page.id for page in list_checked(review, uow)}
+def forget_skipped(review: Review, uow: UnitOfWork) -> None:
+    """Note, at submission, that no page of a document relies on a look at another any more."""
     for page in uow.find(PageCopy, document=review.id, same=True):
-        if page.checked_by and page.id not in still_checked:
+        if page.checked_by:
             uow.save(replace(page, checked_by=""))
 
 

@@ -59,7 +59,7 @@ def test_a_page_that_was_spared_although_a_tick_differs_needs_its_look(make_data
         first = twins.add_bundle(site, "doc-1", f"{twins.LETTER} Fed\tX\t\tend")
         second = twins.add_bundle(site, "doc-2", f"{twins.LETTER} Fed\t\tX\tend")
         twins.submit(first)
-        twins.submit(second, look=False)
+        twins.submit_as_spared(second)
         site.approve("doc-2")
         site.work()
         assert twins.count_copies(second) == 1

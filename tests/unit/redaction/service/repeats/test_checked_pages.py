@@ -1,4 +1,4 @@
-"""A page that was checked in another document stays checked only while that check holds."""
+"""A page that was sent on needs another look once the page that it repeats has changed."""
 
 import pytest
 
@@ -32,7 +32,7 @@ def test_a_change_to_the_checked_page_reopens_its_twin_and_withdraws_its_copies(
     [fault] = second.view["faults"]
     assert (fault["page"], "that page has changed" in fault["why"]) == (1, True)
     submit(first)
-    assert (second.states(PLACE), get_page(second)["seen"]) == (["accepted"], True)
+    assert (second.states(PLACE), get_page(second)["seen"]) == (["accepted"], False)
 
 
 def test_a_box_on_the_checked_page_reopens_its_twin(bundles):

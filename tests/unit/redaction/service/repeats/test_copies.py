@@ -1,4 +1,4 @@
-"""Read once: a repeated page is named, takes the decisions, and is spared a look only if safe."""
+"""A repeated page is named and takes the decisions, but it must still be looked at."""
 
 from dataclasses import replace
 from random import Random
@@ -11,7 +11,7 @@ from shared.domain.errors import Refused
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders.redaction.repeated_pages import get_page, submit
 from tests.builders.redaction.room import worded_pages
-from tests.builders.redaction.site import APPROVER, OFFICER, reading_site
+from tests.builders.redaction.site import OFFICER, reading_site
 from tests.builders.redaction.workbench import Bench
 
 FILLER = " ".join(
@@ -32,7 +32,7 @@ def first(make_database, clock) -> Bench:
 
 
 @pytest.mark.parametrize("arrives", ["before", "after"])
-def test_the_same_page_takes_the_decisions_and_needs_no_look(first, arrives):
+def test_the_same_page_takes_the_decisions_but_must_be_seen(first, arrives):
     """Whether it came before the first was submitted or after, and however its lines are broken."""
     text = LETTER.replace(" with ", "\nwith  ")
     copy = first.another("doc-2", text) if arrives == "before" else None
@@ -44,7 +44,7 @@ def test_the_same_page_takes_the_decisions_and_needs_no_look(first, arrives):
     copy = copy or first.another("doc-2", text)
 
     page = get_page(copy)
-    assert (page["seen"], page["repeats"]["heading"]) == (True, "The same as H-03, page 1")
+    assert (page["seen"], page["repeats"]["heading"]) == (False, "The same as H-03, page 1")
     decided = {words: copy.states(words) for words in ("Carol", "Sally", "Larch Grove", "Becky")}
     assert decided == {one: ["rejected" if one == "Sally" else "accepted"] for one in decided}
     officer, place = first.site.browser(OFFICER), "/documents/doc-2"
@@ -56,9 +56,6 @@ def test_a_copy_has_its_own_second_reader_and_proof(first):
     copy, site = first.another("doc-2", LETTER), first.site
     submit(first)
     copy.ask("POST", "/submission", 204)
-    assert "1 page is the same in another" in site.browser(APPROVER).get(
-        "/documents/doc-2/approval"
-    )
     with pytest.raises(Refused, match="Someone else"):
         site.approve("doc-2", person=OFFICER)
     site.approve("doc-2")
@@ -90,7 +87,7 @@ def test_a_keep_does_not_pass_into_a_sentence_that_differs_further_on(first):
 
 
 def test_a_decision_in_the_copy_stays(first):
-    """And a page on which less is hidden than in the first must be seen."""
+    """The first document's decision does not replace it."""
     copy = first.another("doc-2", LETTER)
     copy.decide(copy.marks("Carol"), "rejected")
     submit(first)
@@ -99,16 +96,14 @@ def test_a_decision_in_the_copy_stays(first):
 
 @pytest.mark.parametrize("decided", [False, True])
 def test_words_that_are_hidden_from_everybody_are_so_in_the_copy(first, decided):
-    """Or the page must be seen: the same letters under a person's label would not do."""
+    """Unless its own officer has decided them."""
     copy = first.another("doc-2", LETTER)
     if decided:
         copy.decide(copy.marks("Becky"), "accepted")
     first.do("label", marks=[one["id"] for one in first.marks("Becky")], label="Removed")
     submit(first)
     [mark] = copy.marks("Becky")
-    assert (mark["label"], get_page(copy)["seen"]) == (
-        ("Mother", False) if decided else ("Removed", True)
-    )
+    assert mark["label"] == ("Mother" if decided else "Removed")
 
 
 def test_the_partnerships_own_papers_take_no_decisions(first):
@@ -124,27 +119,19 @@ def test_the_partnerships_own_papers_take_no_decisions(first):
 def test_the_copy_may_be_decided_first(first):
     """The earlier document then takes the decisions."""
     submit(first.another("doc-2", LETTER))
-    assert (first.states("Carol"), get_page(first)["seen"]) == (["accepted"], True)
+    assert first.states("Carol") == ["accepted"]
 
 
-@pytest.mark.parametrize("why", ["never shown", "withheld", "sent back", "withdrawn"])
-def test_no_page_is_spared_on_a_check_that_does_not_hold(first, why):
-    """The first was not looked at, holds a withheld passage, or does not stand any more."""
+def test_a_page_does_not_name_a_withdrawn_document(first):
+    """Nobody could follow the link."""
     copy = first.another("doc-2", LETTER)
-    if why == "withheld":
-        first.do("withhold", item=first.item, start=30, end=45, audiences=["PANEL"], reason="harm")
-    submit(first, look=why != "never shown")
-    if why == "sent back":
-        replace(first, person=APPROVER).ask("DELETE", "/submission", 204)
-    if why == "withdrawn":
-        first.site.withdraw("doc-1")
-
-    assert not get_page(copy)["seen"]
-    assert (get_page(copy)["repeats"] is None) == (why == "withdrawn")
+    assert get_page(copy)["repeats"]["document"] == "doc-1"
+    first.site.withdraw("doc-1")
+    assert get_page(copy)["repeats"] is None
 
 
 def test_an_identical_scan_is_recognised_once_and_takes_the_boxes(first):
-    """Another scan with the same words is read by itself, gets no box, and must be seen."""
+    """Another scan with the same words is read by itself, and gets no box. Both must be seen."""
     site, spot = first.site, Spot(1, 10.0, 100.0, 60.0, 140.0, SpotKind.HANDWRITING)
     for data in (b"scan", b"scanned again"):
         site.read.readings[data] = worded_pages(f"Becky {FILLER}"[::-1], spots=(spot,))
@@ -159,7 +146,7 @@ def test_an_identical_scan_is_recognised_once_and_takes_the_boxes(first):
     submit(scan)
 
     assert (len(twin.view["boxes"]), twin.view["spots"][0]["state"]) == (2, "covered")
-    assert (get_page(twin)["seen"], get_page(again)["seen"]) == (True, False)
+    assert (get_page(twin)["seen"], get_page(again)["seen"]) == (False, False)
     assert (again.view["boxes"], get_page(again)["repeats"]["same"]) == ([], False)
 
 

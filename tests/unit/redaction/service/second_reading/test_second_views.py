@@ -6,15 +6,13 @@ from services.redaction.domain.second_reading.records import SecondView
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.approving.questions import clearance
 from shared.ports.vault import Actor
-from tests.builders.files import pdf_text
-from tests.builders.redaction.room import REGISTER, worded_pages
+from tests.builders.redaction.room import worded_pages
 from tests.builders.redaction.second_reading import PAGE, PATH, seen_on, send
 from tests.builders.redaction.site import (
     APPROVER,
     OFFICER,
     Site,
     ask,
-    make_site,
     reading_site,
     submitted,
 )
@@ -88,30 +86,10 @@ def test_only_the_page_whose_decisions_changed_is_new_again(site: Site):
     assert 7 in list_new(site, "doc-1")
 
 
-def test_an_identical_file_needs_no_second_look_but_where_it_is_decided_otherwise(site: Site):
-    """Whichever of the two came first."""
-    for document in ("doc-1", "doc-2", "doc-3"):
+def test_an_identical_file_needs_its_own_look(site: Site):
+    """A name that was missed in the first would otherwise be missed in both."""
+    for document in ("doc-1", "doc-2"):
         site.accept(document, b"short")
         site.decide_all(document)
-    site.draw("doc-3", site.items("doc-3")[0].id, page=2)
-    assert list_new(site, "doc-1") == [1, 2]
     site.see_pages("doc-2")
-    assert (list_new(site, "doc-1"), list_new(site, "doc-3")) == ([], [2])
-
-
-@pytest.mark.slow
-def test_a_page_that_another_file_repeats_is_seen_once(make_database, clock, without_ocr):
-    """It lies elsewhere in that file, and is new again once more is taken out there."""
-    site = make_site(make_database, clock)
-    site.open_case(REGISTER)
-    page = [
-        f"Amelia was seen at home on visit number {n} and the house was warm." for n in range(9)
-    ]
-    cover = [f"Please find the {n} records which you asked for in your letter." for n in range(9)]
-    submitted(site, "doc-1", pdf_text([page]))
-    site.accept("doc-2", pdf_text([cover, page]))
-    site.decide_all("doc-2")
-    site.see_pages("doc-1")
-    assert list_new(site, "doc-2") == [1]
-    site.add_words("doc-2", "warm")
-    assert list_new(site, "doc-2") == [1, 2]
+    assert (list_new(site, "doc-1"), list_new(site, "doc-2")) == ([1, 2], [])
