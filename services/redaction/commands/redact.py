@@ -62,6 +62,7 @@ from services.redaction.engine.copies.stops import locate_stops
 from services.redaction.engine.detection.past_notes import detect_past_notes
 from services.redaction.engine.detection.verifier_finds import find_missed
 from services.redaction.engine.detection.verifier_matches import DETECT
+from services.redaction.engine.names.birth_days import find_same_days, list_births
 from services.redaction.engine.names.case_names import (
     _list_doubtful_numbers,
     drop_proposed,
@@ -106,6 +107,7 @@ _NOT_FOR_RELATIVES = (
     "reads. Add the file to a case on your Lockgate site, open it in the workbench and use Choose "
     "passages: docs/guides/redaction.md#choose-a-relatives-passages"
 )
+_NO_SALT = b""  # A run stores no key, so its keys need none.
 _MOST_PLACES = 5
 _READING_SHARE = 0.6  # of the time that a scan takes
 _PRINTED = frozenset(("further-frames", "not-english", "notes-left-out", "regions-covered")) | {
@@ -261,12 +263,13 @@ class ReadFile:
 
 
 class RunNames:
-    """The names that the files of a run give each other. Several threads may use it."""
+    """The names and births that the files of a run give each other. Several threads may use it."""
 
     def __init__(self) -> None:
         self.rules_alone = False
         self._files: Counter[str] = Counter()
         self._people: set[Person] = set()
+        self._births: set[int] = set()
         self._lock = threading.Lock()
 
     def add(self, parts: Sequence[Part]) -> None:
@@ -275,6 +278,8 @@ class RunNames:
             for part in parts:
                 self._files.update(part.names)
                 self._people.update(one for one, _ in list_named(part.reading.text, part.spans))
+                births = list_births(part.reading.text, part.spans, _NO_SALT)
+                self._births.update(key for key, _ in births)
                 self.rules_alone |= not part.by_model
 
     def spread_to(self, part: Part) -> Part:
@@ -286,6 +291,7 @@ class RunNames:
         doubts = [span for span in part.listed if span.detector == BY_NUMBER]
         doubts += _list_doubtful_numbers(part.reading, names)
         more += _hide_numbers(doubts, [*part.spans, *more])
+        more += find_same_days(text, part.spans, self._births, _NO_SALT)
         if not more:
             return part
         return replace(part, spans=resolve([*part.spans, *more], text, threshold=0.0))

@@ -125,3 +125,13 @@ def test_figures_that_may_be_a_dose_are_hidden_in_one_file_and_a_date_keeps_its_
     files = write_notes(tmp_path, "PC 2750 and PC 2016. She was given 2750 mg on 4 March 2016")
     [row] = redact.redact(run, files, lambda _line: None)
     assert "given [number] mg on 4 March 2016" in (run.out / row["output"][0]).read_text()
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_a_date_on_the_day_of_a_birth_is_hidden_in_every_file(run, tmp_path, step):
+    """Nobody is there to say that it gives nothing away. Another day stays."""
+    notes = ["The baby was born on 3 June 2019.", "03/06/2019 baby weighed. 05/08/2019 home visit."]
+    files = write_notes(tmp_path, *notes)
+    rows = redact.redact(run, files[::step], lambda _line: None)[::step]
+    copy = (run.out / rows[1]["output"][0]).read_text()
+    assert "[date: June 2019] baby weighed. 05/08/2019 home visit." in copy
