@@ -132,7 +132,7 @@ def test_no_decision_is_lost_and_none_overwrites_a_colleague(site, opened):
     assert "decide" in stored
     assert not [one for one in ("Priya", "March", "07700") if one in stored]
     phone = site.proposals("doc-1")[3]
-    site.act(Desk.decide, "doc-1", [phone.id], ProposalState.ACCEPTED, person=COLLEAGUE)
+    site.act(Desk.decide_marks, "doc-1", [phone.id], ProposalState.ACCEPTED, person=COLLEAGUE)
     page.context.clear_cookies()
     page.context.set_offline(False)
     officer.reads("You were signed out")

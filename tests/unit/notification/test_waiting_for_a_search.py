@@ -56,7 +56,7 @@ def test_a_manager_who_downloads_the_pack_is_told_to_wait(signed: Room, storage,
     begin_search(storage, CASE, "ed-1")
     refused = manager.get(address)
     assert refused.status_code == 409
-    assert "Try again in a few minutes" in refused.text
+    assert "Please try again later" in refused.text
 
     end_search(storage, CASE, "ed-1")
     assert manager.get(address).status_code == 200

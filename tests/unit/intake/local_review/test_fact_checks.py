@@ -259,7 +259,7 @@ def test_an_agency_gets_the_draft_only_once_it_is_searched_for_a_new_register(st
     begin_search(storage, review.case, edition)
     refused = review.police.get(draft)
     assert refused.status_code == 409
-    assert "Try again in a few minutes" in refused.text
+    assert "Please try again later" in refused.text
     assert "register" not in said(refused.text)
 
     end_search(storage, review.case, edition)

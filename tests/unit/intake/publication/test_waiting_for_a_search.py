@@ -12,7 +12,7 @@ from tests.builders.storage.searches import begin_search, end_search, storage
 
 __all__ = ["storage"]
 
-WAIT = "Try again in a few minutes"
+WAIT = "Please try again later"
 
 
 @pytest.fixture

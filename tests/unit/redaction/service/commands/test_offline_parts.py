@@ -193,14 +193,11 @@ def test_a_text_that_cannot_be_decoded_is_refused_with_advice(command, redact):
     assert "UTF-8" in command(data, "detect").stderr
 
 
-def test_a_registered_name_is_found_in_utf8_with_a_damaged_letter(command, tmp_path):
-    """One letter that an export cut in two makes the whole text read as Windows-1252."""
-    child = {"label": "Child A", "kind": "person", "role": "child", "names": ["Siân Müller"]}
-    (tmp_path / "register.json").write_text(json.dumps({"entries": [child]}))
+def test_utf8_with_a_damaged_letter_is_refused(command):
+    """Read as Windows-1252, every name with an accent would be garbled."""
     ended = command("Siân Müller was seen in a caf".encode() + b"\xc3", "detect", "--json")
-    misread = "SiÃ¢n MÃ¼ller was seen in a cafÃ"
-    spans = [span for span in json.loads(ended.stdout)["spans"] if span["label"] == "Child A"]
-    assert " ".join(misread[span["start"] : span["end"]] for span in spans) == "SiÃ¢n MÃ¼ller"
+    assert (ended.exit_code, ended.stdout) == (2, "")
+    assert "UTF-8" in ended.stderr
 
 
 def test_detect_refuses_what_is_no_text_in_one_line(command):

@@ -306,7 +306,7 @@ def test_going_back_to_earlier_decisions_makes_an_edition_under_a_new_id(decided
     decided.work()
     decided.do(approvals.send_back, "doc-1")
     [added] = [one for one in decided.proposals("doc-1") if one.detector == "person"]
-    decided.act(Desk.decide, "doc-1", [added.id], ProposalState.REJECTED)
+    decided.act(Desk.decide_marks, "doc-1", [added.id], ProposalState.REJECTED)
     decided.submit("doc-1")
     decided.approve("doc-1")
     decided.work()
@@ -435,16 +435,19 @@ def test_decisions_reach_only_what_is_open_and_present(room: Room):
         room.decide_here(copy, ProposalState.OPEN)
     foreign = room.proposals("doc-2")[0].id
     with pytest.raises(Invalid, match="proposal-missing"):
-        room.act(Desk.decide, "doc-1", [foreign], ProposalState.ACCEPTED)
+        room.act(Desk.decide_marks, "doc-1", [foreign], ProposalState.ACCEPTED)
     mine = room.proposals("doc-1")[0].id
-    changed = room.act(Desk.decide_value, "doc-1", mine, ProposalState.REJECTED)
+
+    def keep_everywhere(mark):
+        kept = room.act(Desk.decide_marks, "doc-1", [mark], ProposalState.REJECTED, everywhere=True)
+        return kept.changed
+
+    changed = keep_everywhere(mine)
     assert changed == 1  # a match of the register is kept only where it was seen
-    assert (
-        room.act(Desk.decide_value, "doc-1", room.proposals("doc-1")[-1].id, ProposalState.REJECTED)
-        == 1
-    )
+    assert keep_everywhere(room.proposals("doc-1")[-1].id) == 1
     assert set(room.states("doc-3")) == {ProposalState.ACCEPTED}
-    assert room.act(Desk.decide_label, "doc-1", "Mother", ProposalState.ACCEPTED) == 2
+    mothers = {"under": "Mother", "state": ProposalState.ACCEPTED}
+    assert room.act(Desk.apply_change, "doc-1", "decide-label", **mothers).changed == 2
 
 
 def test_words_that_are_not_there_are_refused(room: Room):
@@ -631,7 +634,7 @@ def keep_and_prove(room: Room, document: str, text: str) -> EditionState:
     room.consumers["edition.approved"] = truly
     room.accept(document, text.encode())
     first = room.proposals(document)[0]
-    room.act(Desk.decide, document, [first.id], ProposalState.REJECTED)
+    room.act(Desk.decide_marks, document, [first.id], ProposalState.REJECTED)
     room.decide_all(document)
     room.submit(document)
     room.answer(document)
@@ -663,7 +666,7 @@ def test_the_verifier_is_told_only_of_what_stays_in_the_edition(room: Room):
     """Kept mentions go with their neighbours; what is taken out for this audience does not."""
     room.accept("doc-1", KEPT_TEXT.encode())
     amelia, _ = room.proposals("doc-1")
-    room.act(Desk.decide, "doc-1", [amelia.id], ProposalState.REJECTED)
+    room.act(Desk.decide_marks, "doc-1", [amelia.id], ProposalState.REJECTED)
     room.decide_all("doc-1")
     room.submit("doc-1")
     room.answer("doc-1")

@@ -311,7 +311,7 @@ def test_a_kept_name_of_the_register_is_asked_about_again_in_new_surroundings(ro
     """A rejection holds for the same mention only; doubt goes to the person."""
     room.accept("doc-1", b"Amelia is the name of a boat in this letter, and it sails every summer.")
     [one] = room.proposals("doc-1")
-    room.act(Desk.decide, "doc-1", [one.id], KEPT)
+    room.act(Desk.decide_marks, "doc-1", [one.id], KEPT)
     before = b"Amelia is the name of a boat in this letter, and it sails every summer."
     room.accept("doc-1", before + b"\nFar away, little Amelia cried.", version=2)
     assert room.states("doc-1") == [KEPT, OPEN]
@@ -365,7 +365,7 @@ def test_a_kept_name_that_is_registered_later_withdraws_what_shows_it(room: Room
     """Carol was nobody's name when she was kept; now she is, and the edition shows her."""
     room.accept("doc-1", TEXT)
     [carol] = [one for one in room.proposals("doc-1") if one.label == "Person"]
-    room.act(Desk.decide, "doc-1", [carol.id], KEPT)
+    room.act(Desk.decide_marks, "doc-1", [carol.id], KEPT)
     room.through("doc-1")
     told = len(room.sent("document.proposed"))
     room.add_name("Aunt 1", "Carol")

@@ -178,7 +178,7 @@ def test_a_carried_reason_for_a_kept_name_lets_the_copy_be_built(site: Site):
     for document in ("doc-1", "doc-2"):
         site.accept(document, b"The school knew Amelia well.")
         kept = [one.id for one in site.proposals(document)]
-        site.act(Desk.decide, document, kept, ProposalState.REJECTED)
+        site.act(Desk.decide_marks, document, kept, ProposalState.REJECTED)
         site.submit(document)
     assert give(site, "doc-1", "PANEL", "needed-for-learning") == 1
     site.approve("doc-2", "PANEL")

@@ -93,7 +93,7 @@ def test_the_queue_shows_title_agency_pages_progress_deadline_and_who_has_it(sit
     site.hear("document.named", document="doc-1", reference="H-03", purpose="health", audience="")
     due = site.hear("deadline.changed", clock="clock-1", code="C5", due_on="2026-03-04")
     officer, approver = site.browser(OFFICER), site.browser(APPROVER)
-    site.act(Desk.decide, "doc-1", [site.proposals("doc-1")[-1].id], ProposalState.REJECTED)
+    site.act(Desk.decide_marks, "doc-1", [site.proposals("doc-1")[-1].id], ProposalState.REJECTED)
     decided = sum(one != "open" for one in site.states("doc-1"))
     waiting = queue(officer)[0]
     for page in ("/", BOARD):
