@@ -315,6 +315,7 @@ def _consumers(
             documents=read_again,
             texts=check_texts,
         ),
+        "case.upgraded": lambda event, _uow: read_again(event),
         "roles.changed": partial(role_lists.on_roles_changed, checker=title_checker),
         "names.changed": follow_rules,
         "sources.destroyed": follow_rules,

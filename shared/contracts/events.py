@@ -563,6 +563,8 @@ _event("roles.changed", "redaction", ("redaction.work", "storage.facts"), versio
 _event("roles.listed", "redaction", ("storage.facts",), version=_count(), object=_id())
 # The case identity register has a new version; documents are read again.
 _event("register.changed", "redaction", ("redaction.work",), version=_count())
+# The case was converted after an upgrade; documents that relatives have are searched again.
+_event("case.upgraded", "redaction", ("redaction.work",), version=_count())
 # These proved copies must not be sent or published until they are searched for this register.
 _event("copies.unsearched", "redaction", ("storage.facts",), version=_count(), editions=_ids())
 # The documents of these copies were searched for this version of the register, and they stay open.

@@ -16,6 +16,7 @@ class Released:
     downloads: bool
     items: Mapping[str, tuple[str, str]]
     reader: str = ""
+    paused_documents: int = 0
 
 
 Releases = Callable[[str, str, str], Released | None]

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from services.redaction.domain.copies.approved import ApprovedCopy
 from services.redaction.domain.copies.pausing import Pause
-from services.redaction.domain.records import CaseRegister, Edition, Item, Review
+from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Edition, Item, Review
 from services.redaction.handlers.approving.passages.unasked_copies import list_unasked_copies
 from services.redaction.handlers.documents.case_files import is_source
 from services.redaction.handlers.documents.copies.withdrawals import LIVE
@@ -21,7 +21,7 @@ from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 def pause_relatives_copies(case: str, uow: UnitOfWork, vault: Vault) -> None:
-    """Pause them, and have a worker search their documents as it would for a new register."""
+    """Pause them, and have a worker search their documents for what that release missed."""
     live = uow.find(Edition, case=case, state=LIVE)
     editions = [edition for edition in live if edition.audience.startswith(AudienceKind.FAMILY)]
     if not editions:
@@ -38,10 +38,22 @@ def pause_relatives_copies(case: str, uow: UnitOfWork, vault: Vault) -> None:
                 _pause(edition, Pause.UNASKED, uow)
             elif edition.document in searchable:
                 _pause(edition, Pause.UPGRADE, uow)
+        # A search for a new register that the earlier release left unfinished must be made in full.
+        in_use = uow.find(Review, case=case, state=UNDER_REVIEW)
+        has_sources = bool(find_index_key(case, uow, vault))
+        is_unfinished = any(
+            review.register_version < version
+            for review in in_use
+            if has_sources or review.id in searchable
+        )
         # A document is due to be searched while it is noted for an older register than the case's.
         for review in uow.find(Review, id=sorted(searchable), register_version=version):
             uow.save(replace(review, register_version=version - 1))
-        uow.emit("register.changed", case=case, aggregate=case, body={"version": version})
+        body = {"version": version}
+        if is_unfinished:
+            uow.emit("register.changed", case=case, aggregate=case, body=body)
+        else:
+            uow.emit("case.upgraded", case=case, aggregate=case, body=body)
 
 
 def _list_searchable(case: str, editions: list[Edition], uow: UnitOfWork, vault: Vault) -> set[str]:

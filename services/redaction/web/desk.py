@@ -286,7 +286,9 @@ class Desk:
             record, self.vault, Actor(identity().actor, "register")
         )
 
-    def forecast_register(self, case: str, text: str, base_version: int) -> list[Edition]:
+    def forecast_register(
+        self, case: str, text: str, base_version: int, *, is_import: bool = False
+    ) -> list[Edition]:
         """Return the editions that saving this register would withdraw. Raises as saving does."""
         return forecast.would_withdraw(
             case,
@@ -296,6 +298,7 @@ class Desk:
             vault=self.vault,
             actor=Actor(identity().actor, "register-change"),
             read=partial(read_document, self.sandbox, ocr=False),
+            is_import=is_import,
         )
 
     def save_register(self, case: str, text: str, base_version: int) -> int:

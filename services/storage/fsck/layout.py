@@ -217,6 +217,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "copies.searched": ("storage.facts",),
     "copies.unsearched": ("storage.facts",),
     "register.changed": ("redaction.work",),
+    "case.upgraded": ("redaction.work",),
     "register.people-listed": ("intake.facts",),
     "secrets.changed": ("redaction.work", "intake.facts"),
     "release.changed": ("notification.work",),

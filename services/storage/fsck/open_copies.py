@@ -51,13 +51,13 @@ def check_open_copies(books: Books) -> None:
 
 
 def _list_cases_being_searched(books: Books) -> set[str]:
-    """Return the cases with a change of register that is neither handled nor a dead letter."""
+    """Return the cases with a request for a search that is neither handled nor a dead letter."""
     handled = {row["id"] for inbox in layout.INBOXES for row in books.tables[inbox]}
     given_up = {row["id"] for row in books.tables[layout.QUEUED] if row["died_at"]}
     ended = handled | given_up
     events = [row for outbox in layout.OUTBOXES for row in books.tables[outbox]]
-    register_changes = [row for row in events if row["type"] == "register.changed"]
-    return {row["case_id"] for row in register_changes if row["id"] not in ended}
+    searches = [row for row in events if row["type"] in {"register.changed", "case.upgraded"}]
+    return {row["case_id"] for row in searches if row["id"] not in ended}
 
 
 def _find_unsearched(books: Books, proved: Sequence[Row]) -> Iterator[Row]:

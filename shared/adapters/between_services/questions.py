@@ -36,7 +36,11 @@ def released(client: ServiceClient, case: str, person: str, audience: str) -> Re
             return None
         items = {str(key): (str(item), str(cited)) for key, (item, cited) in found["items"].items()}
         return Released(
-            str(found["release"]), found["downloads"] is True, items, str(found["reader"])
+            str(found["release"]),
+            found["downloads"] is True,
+            items,
+            str(found["reader"]),
+            int(found["paused_documents"]),
         )
     except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise client.unreadable() from error

@@ -4,11 +4,14 @@ The texts are model-written.
 """
 
 import json
+from dataclasses import replace
 from hashlib import sha256
 
 import pytest
 
-from services.redaction.domain.records import Edition, EditionState
+from services.redaction.domain.marks.decisions import proposal_id, span_of
+from services.redaction.domain.records import Edition, EditionState, Proposal
+from services.redaction.domain.spans import Category
 from services.redaction.handlers.documents.reviews import edition_context
 from shared.contracts.marks import Mark
 from shared.domain.errors import Conflict, Refused, Unavailable
@@ -214,15 +217,71 @@ def test_an_upgrade_pauses_a_relatives_copy_until_it_is_searched(case):
     with case.exchange.units() as uow:
         mark_as_older(case.id, uow)
         uow.commit()
-    case.exchange.lost = "register.changed"
+    case.exchange.lost = "case.upgraded"
     case.exchange.tick(CONVERT)
     case.exchange.lost = ""
     assert case.read("note") == ""
     assert "sleep" in case.read("note", "reviewer")
 
-    case.exchange.deliver_again(case.exchange.said["register.changed"])
+    case.exchange.deliver_again(case.exchange.said["case.upgraded"])
     case.settle()
     assert "sleep" in case.read("note")
+
+
+def test_an_upgrade_only_adds_marks(case):
+    """Today's guess at whose name it is must not close the copies that people approved."""
+    case.upload("note", HIS)
+    with case.exchange.units() as uow:
+        [name] = uow.find(Proposal, document=case.make_id("note"), entry="Father")
+        uow.remove(Proposal, name.id)
+        older = replace(name, label="Family member", entry="")
+        uow.add(replace(older, id=proposal_id(name.item, span_of(older))))
+        uow.commit()
+    case.submit("note")
+    for whom in ("father", "reviewer"):
+        case.approve("note", whom)
+    with case.exchange.units() as uow:
+        mark_as_older(case.id, uow)
+        uow.commit()
+
+    case.exchange.tick(CONVERT)
+    case.settle()
+    assert "[Family member] attended" in case.read("note", "reviewer")
+    assert "sleep" in case.read("note")
+
+
+def test_an_upgrade_closes_a_relatives_copy_that_shows_what_is_found_today(case):
+    """The earlier release missed the number."""
+    case.upload("note", f"{HIS} The neighbour is on 07700 900456.")
+    with case.exchange.units() as uow:
+        [number] = uow.find(Proposal, document=case.make_id("note"), category=Category.PHONE)
+        uow.remove(Proposal, number.id)
+        uow.commit()
+    case.submit("note")
+    case.approve("note", "father")
+    assert "900456" in case.read("note")
+    with case.exchange.units() as uow:
+        mark_as_older(case.id, uow)
+        uow.commit()
+
+    case.exchange.tick(CONVERT)
+    case.settle()
+    assert (case.read("note"), get_release(case, "father")["paused_documents"]) == ("", 0)
+
+
+def test_a_long_run_of_withheld_words_pauses_a_professionals_copy(case):
+    """Both sentences begin and end differently. Her chronology says that something is paused."""
+    words = "the key is kept under the blue plant pot by the back gate"
+    share(case, "note", f"Staff heard that {words} so that he can let himself in.", "reviewer")
+    secret = f"A caller said {words}, and asked not to be named."
+    case.upload("call", secret)
+    case.withhold("call", secret, "reviewer")
+
+    assert get_release(case, "reviewer")["paused_documents"] == 1
+    page = case.exchange.visit(
+        "redaction", case.make_id("reviewer"), f"/cases/{case.id}/chronology"
+    )
+    assert "1 document is paused" in said(page.text)
 
 
 class SignedText:

@@ -287,7 +287,7 @@ def test_a_notice_waits_until_its_copy_is_searched_and_then_goes(storage, postin
     send(review, edition, reviewer="Ada Quill", planned_on="2027-03-02", outcome="report")
     services.passes(1, 5, 30, 1)
     assert notices_in(server.received) == []
-    assert "has not been searched for it yet" in said(services.read_correspondence())
+    assert "One of its documents is paused" in said(services.read_correspondence())
     subjects = subjects_for_manager(server.received)
     assert subjects
     assert all("A pack or notice is waiting to be sent" in subject for subject in subjects)

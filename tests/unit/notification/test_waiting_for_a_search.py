@@ -40,7 +40,7 @@ def test_a_pack_waits_says_so_and_leaves_soon_after_the_search(signed: Room, sto
     assert signed.gateway.got == {}
     assert sum(WAITING in mail.subject for mail in signed.mail.sent) == 1
     page = said(Site(signed).client("per-manager").get(f"/cases/{CASE}/pack").text)
-    assert "has not been searched for it yet" in page
+    assert "One of its documents is paused" in page
 
     end_search(storage, CASE, "ed-1")
     for pause in (120, 1, 1):

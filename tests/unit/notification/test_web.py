@@ -159,7 +159,7 @@ def test_a_pack_that_is_held_back_says_why_until_there_is_a_new_decision(site: S
         room.turn(1)
     room.hear("decision.blocked", decision="dec-1", version=1, places=1)
     page = manager.get("/").text
-    assert "was stopped, but the Panel may have it already. Its text identifies a person" in page
+    assert "was stopped, but the Panel may have it already. Its text may identify a person" in page
     assert "sign a new decision. The Panel may have the pack already." in page
     assert "Needs attention" not in page
     page = panel.get("/packs").text
@@ -176,7 +176,7 @@ def test_a_pack_that_never_was_ready_will_not_be_sent(site: Site):
     site.room.complete("doc-1")
     site.room.hear("decision.blocked", decision="dec-1", version=1, places=1)
     page = site.client("per-manager", Role.MANAGER).get("/").text
-    assert "will not be sent. Its text identifies a person" in page
+    assert "will not be sent. Its text may identify a person" in page
     page = site.client("per-panel", Role.PANEL).get("/packs").text
     assert "Stopped by the partnership" in page
     assert "Confirm that you have the pack" not in page

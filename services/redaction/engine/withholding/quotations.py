@@ -9,9 +9,8 @@ from shared.text.folding import fold_letters
 from shared.text.sentences import split_sentences
 
 _SHORTEST_SENTENCE = 28
-_SHORTEST_RUN = 48
+_SHORTEST_RUN = 40
 """In letters. A part of a sentence must be longer, since set phrases are shared by chance."""
-_STEP = 8
 
 
 def is_quotation(words: str, wording: Wording) -> bool:
@@ -19,7 +18,7 @@ def is_quotation(words: str, wording: Wording) -> bool:
     sentences = [fold_letters(words[start:end]) for start, end in split_sentences(words)]
     sought = [sentence for sentence in sentences if len(sentence) >= _SHORTEST_SENTENCE]
     letters = fold_letters(words)
-    starts = range(0, len(letters) - _SHORTEST_RUN + 1, _STEP)
+    starts = range(len(letters) - _SHORTEST_RUN + 1)
     sought += [letters[start : start + _SHORTEST_RUN] for start in starts]
     versions = [fold_letters(text) for text in (wording.text, *wording.earlier)]
     return any(run in version for version in versions for run in sought)

@@ -28,6 +28,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register.entries import Entry, Register
 from services.redaction.domain.register.linked import LinkedRegister
 from services.redaction.domain.register_changes.additions import only_adds_people
+from services.redaction.domain.register_changes.merge import complete_import
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.engine.case_table.taken_words import Taken, TakenWords
 from services.redaction.engine.detection.verifier_matches import with_disputed
@@ -41,6 +42,7 @@ from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.register.stored_register import (
     CaseSecrets,
     open_register,
+    own_part,
 )
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.reading.destroyed_files import try_surviving_copies
@@ -66,6 +68,7 @@ def would_withdraw(
     vault: Vault,
     actor: Actor,
     read: ReadFile | None = None,
+    is_import: bool = False,
 ) -> list[Edition]:
     """Return the editions that saving this register would withdraw. Raises as saving does.
 
@@ -77,6 +80,9 @@ def would_withdraw(
             dry.uow.remove(LinkedRegister, link.id)
 
         before = _open_register(dry)
+        if is_import:
+            known = own_part(dry.uow.get(CaseRegister, case), before.register)
+            untrusted_text = complete_import(untrusted_text, known)
         version = save_register(
             case,
             untrusted_text,

@@ -119,6 +119,9 @@ def read_again(
         stale = _order_by_urgency(stale, event.case, early)
         items = {r.id: early.find(Item, document=r.id, version=r.version) for r in stale}
         twin_items = list_twin_items(event.case, early)
+    # An upgrade only seeks what was missed. A new guess at whose name a mark is would close the
+    # copies of everybody, and could take a published report down.
+    only_adds = event.type == "case.upgraded" and event.body["version"] == record.version
     secrets = open_register(record, vault, READER)
     index_key = open_index_key(event.case, units, vault) if stale else b""
     stale = [one for one in stale if index_key or not any(map(is_source, items[one.id]))]
@@ -136,7 +139,8 @@ def read_again(
                 raise Unavailable("twins-changed", "A file was closed or released meanwhile.")
             as_decided = _list_as_decided(review, uow)
             marks = prepare_marks(found.proposals, found.texts, publisher, uow)
-            _propose_again(review, changed, replace(found, proposals=marks), version, uow, vault)
+            found = replace(found, proposals=marks)
+            _propose_again(review, changed, found, version, uow, vault, only_adds=only_adds)
             renew_findings(found.findings, uow)
             twins = uow.tally(PageCopy, ("source_document",), document=review.id)
             documents = {review.id}.union(*twins)
@@ -254,6 +258,8 @@ def _propose_again(
     register_version: int,
     uow: UnitOfWork,
     vault: Vault,
+    *,
+    only_adds: bool = False,
 ) -> None:
     """Swap the proposals of a document, keeping what people decided to take out.
 
@@ -267,7 +273,8 @@ def _propose_again(
         uow.save(item)
     known = current_proposals(review, uow)
     fresh = identify_proposals(found.proposals, found.texts, found.register, uow, vault)
-    merged = _merged(fresh, known, found.texts, found.register)
+    merge = _add_missed if only_adds else _merged
+    merged = merge(fresh, known, found.texts, found.register)
     spotted = {one.item for one in add_new_spots(found.spots, uow)}
     new = _swap(known, merged, uow) or bool(changed or spotted)
     open_again = bool(changed or spotted) or any(
@@ -312,6 +319,23 @@ def _swap(known: Sequence[Proposal], merged: Mapping[str, Proposal], uow: UnitOf
         shown = before is None or before.state is ProposalState.REJECTED
         new = new or (shown and proposal.state is not ProposalState.REJECTED)
     return new
+
+
+def _add_missed(
+    fresh: Sequence[Proposal],
+    known: Sequence[Proposal],
+    texts: Mapping[str, str],
+    register: Register,
+) -> dict[str, Proposal]:
+    """Return the known marks, and the fresh ones that have words which no known mark has."""
+    marks = {mark.id: mark for mark in unregister_unmatched(known, fresh, texts, register)}
+    for item, text in texts.items():
+        marked = Covered((mark.start, mark.end) for mark in known if mark.item == item)
+        for mark in (mark for mark in fresh if mark.item == item):
+            unmarked = (at for at in range(mark.start, mark.end) if not marked.touches(at, at + 1))
+            if any(text[at].isalnum() for at in unmarked):
+                marks[mark.id] = mark
+    return marks
 
 
 def _merged(

@@ -6,7 +6,6 @@ from typing import Any
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.redaction.domain.register_changes.merge import complete_import
 from services.redaction.handlers.deciding.names import relabelling
 from services.redaction.web.desk import Desk
 from services.redaction.web.register.api import RegisterSchema
@@ -48,9 +47,8 @@ def blueprint(desk: Desk) -> Blueprint:
     @api.response(200, WithdrawsSchema)
     def forecast_register(body: dict[str, Any], case: str) -> dict[str, Any]:
         """What saving this register would withdraw; a worker may find more. Nothing is saved."""
-        _, known = desk.register(case)
-        text = complete_import(json.dumps(body["register"]), known)
-        found = desk.forecast_register(case, text, body["base_version"])
+        text = json.dumps(body["register"])
+        found = desk.forecast_register(case, text, body["base_version"], is_import=True)
         return {"withdraws": found}
 
     @api.post("/cases/<case>/labels")

@@ -19,6 +19,8 @@ def over(units: UnitOfWorkFactory, clock: Clock, called: Callable[[str], str] = 
         if view is None or not view.readable or view.release.recipient_key:
             return None
         items = {one.edition: (one.id, view.name_file(one)) for one in view.items}
-        return Released(view.release.id, view.downloads, items, called(person))
+        return Released(
+            view.release.id, view.downloads, items, called(person), view.paused_documents
+        )
 
     return look

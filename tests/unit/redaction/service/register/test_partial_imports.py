@@ -48,9 +48,15 @@ def test_null_clears_a_field(site: Site):
     assert saved == {"case": CASE, "entries": [NAMED]}
 
 
-def test_somebody_who_takes_over_a_label_gets_none_of_its_details(site: Site):
-    """Whoever may read her details would read the other person's."""
-    other = NAMED | {"names": ["Joan Whitlock"]}
+def test_a_child_who_has_a_wholly_new_name_keeps_her_details(site: Site):
+    """As after an adoption. Without her birth on the register, copies would print it."""
+    renamed = {"names": ["Joan Whitlock"]}
+    assert put(site, {"entries": [NAMED | renamed]})["entries"] == [CHILD | renamed]
+
+
+def test_a_wholly_new_name_that_somebody_may_read_gets_none_of_the_details(site: Site):
+    """It may be another person's, and whoever may read her details would read the child's."""
+    other = NAMED | {"names": ["Joan Whitlock"], "keep_for": ["REVIEWER"]}
     assert put(site, {"entries": [other]})["entries"] == [other]
 
 
