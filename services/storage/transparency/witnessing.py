@@ -86,6 +86,11 @@ class Standing:
         """When it was asked last."""
         return datetime.fromisoformat(self.asked) if self.asked else None
 
+    @property
+    def contradicts(self) -> bool:
+        """Whether it saw a log that this one does not go on from."""
+        return self.state in {WitnessState.AHEAD, WitnessState.DIFFERS}
+
 
 @dataclass(frozen=True, slots=True)
 class Request:

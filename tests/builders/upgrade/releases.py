@@ -15,7 +15,11 @@ from services.commands.demo.stories.client import Player, wait_for
 from services.commands.doctor.check import BROKEN, OK
 from services.commands.doctor.conversions import check_conversions
 from shared.settings import Settings
-from tests.builders.upgrade.paused_copies import await_search, lift_pauses_in_vault
+from tests.builders.upgrade.paused_copies import (
+    await_search,
+    lift_pauses_in_vault,
+    look_again_if_busy,
+)
 from tests.environment import get_model_settings
 from tests.installations import PROJECT
 from tests.servers import absent, program
@@ -96,7 +100,8 @@ def await_rest(source: Path, settings: Settings) -> None:
 
 
 def _are_cases_converted(settings: Settings) -> bool:
-    found = check_conversions(settings)
+    with look_again_if_busy():
+        found = check_conversions(settings)
     assert found.verdict != BROKEN, found.finding
     return found.verdict == OK
 

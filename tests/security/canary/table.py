@@ -46,8 +46,10 @@ READERS = {
     "passage from the public": f"{_SOURCE} {_LEADS} {_FACT_CHECK} reviewer {_PACK} {_FATHER_A} father-b",
     "passage from all outside": f"{_SOURCE} {_LEADS}",  # for pasting; not in the report
     "picture * from Father A": f"{_SOURCE} ?hospital {_LEADS} father-b",
-    "chosen passage, unasked note, unasked scan": f"{_SOURCE} {_LEADS} father-b",
-    "barred unasked note": f"{_SOURCE} father-b",
+    "chosen passage": f"{_SOURCE} {_LEADS} father-b",
+    # The father has copies of these three, which are paused.
+    "unasked note, unasked scan": f"{_SOURCE} {_LEADS}",
+    "barred unasked note": _SOURCE,
     "unchosen passage": f"{_SOURCE} {_LEADS}",
     "Word file": f"{_SOURCE} {_LEADS} {_FATHER_A} father-b requester",
     "text of the report": _PUBLIC,

@@ -38,21 +38,22 @@ def complete_import(untrusted_text: str, known: Register) -> str:
         is_unnamed = "names" not in fields and not moved.get(entry.label)
         earlier = by_label.get(entry.label) if is_unnamed or entry.label not in moved else None
         earlier = earlier or former.get(entry.label, {})
-        if not earlier and moved.get(entry.label) == "" and _may_be_renamed(entry, known):
+        is_renamed = not earlier and moved.get(entry.label) == ""
+        if is_renamed and _keeps_details(known.entry(entry.label), fields):
             earlier = by_label[entry.label]
         carried = _select_details(earlier) if earlier.get("kind") == entry.kind else {}
         given["entries"][number] = _drop_nulls(carried | fields)
     return json.dumps(_drop_nulls(stored | given), ensure_ascii=False)
 
 
-def _may_be_renamed(entry: Entry, known: Register) -> bool:
+def _keeps_details(earlier: Entry | None, fields: dict[str, Any]) -> bool:
     """Return whether a family member whose names have all changed should keep her details.
 
     An adopted child's birth must stay hidden. If the label has passed to somebody else instead,
     keeping the details only hides them, unless a recipient may read the new entry.
     """
-    earlier = known.entry(entry.label)
-    return bool(earlier and (earlier.is_child or earlier.is_relative)) and not entry.keep_for
+    is_family = earlier is not None and (earlier.is_child or earlier.is_relative)
+    return is_family and not fields.get("keep_for")
 
 
 def _select_details(fields: dict[str, Any]) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from shared.domain.file_types.text_encodings import decode_text
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 _GAP = re.compile(r"\n(?:[ \t]*+\n)+")
-_SAID_OF_ANYTHING = frozenset(("ascii", "cp1252", "iso8859-1", "utf-8"))
+_SAID_OF_ANYTHING = frozenset(("ascii", "iso8859-1", "utf-8"))
 """Encodings, by Python's names, that programs declare by default, whatever they write."""
 
 
@@ -36,11 +36,25 @@ def decode_declared(data: bytes, declared: str) -> str:
     Raises ProgramRefusal as ``decode_bytes`` does, if the declaration is of no use.
     """
     try:
-        if codecs.lookup(declared).name in _SAID_OF_ANYTHING:
+        encoding = codecs.lookup(declared).name
+        if encoding in _SAID_OF_ANYTHING or (encoding == "cp1252" and _is_western_utf8(data)):
             return _decode_or_refuse(data)
         return data.decode(declared, "replace")
     except LookupError, ValueError:  # no encoding of text has that name
         return decode_bytes(data)
+
+
+def _is_western_utf8(data: bytes) -> bool:
+    """Return whether these bytes are UTF-8 for letters that Windows-1252 has.
+
+    Mail programs label such text with their machine's encoding, and a name would be garbled. True
+    Windows text can be valid UTF-8 too, but then for a rare letter: "ZOË’S" would read "ZO˒S".
+    """
+    try:
+        data.decode().encode("cp1252")
+    except UnicodeError:
+        return False
+    return True
 
 
 def _decode_or_refuse(data: bytes) -> str:

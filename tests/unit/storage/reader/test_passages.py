@@ -119,7 +119,7 @@ def test_a_quotation_follows_a_new_copy_and_ends_with_its_words(site: Site):
     assert (lost["item"], lost["quotation"], lost["ask_with"]) == (None, "", "")
     page = reviewer.browser.get(f"{reviewer.bundle}/read/doc-1?page={made['page']}").location
     shown = read_everything(reviewer) + reviewer.browser.get(page.removeprefix("/library")).text
-    assert (shown.count("Who was told?"), shown.count("no longer in your copy")) == (4, 2)
+    assert (shown.count("Who was told?"), shown.count("not in a copy that you can open")) == (4, 2)
     assert "quarrel" not in shown
 
     room.hear("edition.proved", **room.edition("ed-5", version=4, data=longer))
