@@ -9,9 +9,9 @@ from services.redaction.domain.copies.approved import ApprovedCopy
 from services.redaction.domain.copies.pausing import Pause
 from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Edition, Item, Review
 from services.redaction.handlers.approving.passages.unasked_copies import list_unasked_copies
-from services.redaction.handlers.documents.case_files import is_source
+from services.redaction.handlers.documents.case_files import SEARCHER, is_source
 from services.redaction.handlers.documents.copies.withdrawals import LIVE
-from services.redaction.handlers.documents.register.stored_register import open_salt
+from services.redaction.handlers.documents.register.stored_register import open_stored
 from services.redaction.handlers.rules.case_table.taken_words import find_index_key
 from services.redaction.handlers.rules.copies.live import announce_pause
 from shared.domain.copies.audience import AudienceKind
@@ -24,12 +24,19 @@ def pause_relatives_copies(case: str, uow: UnitOfWork, vault: Vault) -> None:
     """Pause them, and have a worker search their documents for what that release missed."""
     live = uow.find(Edition, case=case, state=LIVE)
     editions = [edition for edition in live if edition.audience.startswith(AudienceKind.FAMILY)]
-    if not editions:
+    if not live:
         return
     with ignore_destroyed_key():
-        open_salt(case, uow, vault)  # Nobody can read the copies of a destroyed case.
-        version = uow.get(CaseRegister, case).version
-        searchable = _list_searchable(case, editions, uow, vault) if version else set()
+        record = uow.get(CaseRegister, case)
+        version = record.version
+        # This raises for a destroyed case, whose copies nobody can read.
+        register = open_stored(record, vault, SEARCHER).register
+        # Up to 0.6.0, words that had left an entry stayed readable to those for whom it is kept.
+        readers = {str(reader) for entry in register.entries for reader in entry.keep_for}
+        due = [*editions, *(edition for edition in live if edition.audience in readers)]
+        if not due:
+            return
+        searchable = _list_searchable(case, due, uow, vault) if version else set()
         unasked = {
             edition.id for copy in list_unasked_copies(case, uow) for edition in copy.editions
         }

@@ -18,7 +18,7 @@ _COMPARED = {
     Proposal: ("item", "start", "end", "state", "label"),
     Passage: ("item", "start", "end", "whole", "repeat"),
     Edition: ("id", "state"),
-    ApprovedCopy: ("id", "open_questions"),
+    ApprovedCopy: ("id", "open_questions", "pause"),
     Review: ("id", "state"),
 }
 

@@ -1,21 +1,24 @@
 """Plays a sequence in a new case, compares product and model after each step, and shortens it."""
 
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field
 from functools import partial
+from unittest.mock import patch
 
 from tests.security.sequences.case import Case, Refusal
 from tests.security.sequences.drawing import ACTIONS, draw_steps
 from tests.security.sequences.exchange import Exchange
 from tests.security.sequences.invariants import INVARIANTS
-from tests.security.sequences.model import PUBLIC
+from tests.security.sequences.model import _NO_RELATIVES, PUBLIC
 from tests.security.sequences.name_actions import NAME_ACTIONS, read_names
 from tests.security.sequences.papers import COLOURS
 from tests.security.sequences.twin_actions import TWIN_ACTIONS
 from tests.security.sequences.ways_out import Public, Recipient
 
 _MOST_REPLAYS = 60
+_SEARCH = "register.changed"
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -60,9 +63,9 @@ def _play(exchange: Exchange, list_steps: Callable[[Case], Iterable[str]]) -> Ou
     recipients: dict[str, Recipient] = {}
     try:
         for step in list_steps(case):
-            if _take_step(case, step, outcome):
+            if _take_step(case, step, recipients, outcome):
                 _compare(case, recipients, outcome, again=False)
-        _take_step(case, "finish", outcome)
+        _take_step(case, "finish", recipients, outcome)
         _compare(case, recipients, outcome, again=True)
     except Exception as error:
         error.add_note(f"After: {'; '.join(outcome.steps)}")
@@ -71,12 +74,13 @@ def _play(exchange: Exchange, list_steps: Callable[[Case], Iterable[str]]) -> Ou
     return outcome
 
 
-def _take_step(case: Case, step: str, outcome: Outcome) -> bool:
+def _take_step(case: Case, step: str, recipients: dict[str, Recipient], outcome: Outcome) -> bool:
     name, *arguments = step.split()
     case.exchange.clock.move(seconds=1)
     outcome.steps.append(step)
     try:
-        (ACTIONS | TWIN_ACTIONS | NAME_ACTIONS)[name].act(case, *arguments)
+        with _try_before_search(case, recipients, outcome) if name == "register" else nullcontext():
+            (ACTIONS | TWIN_ACTIONS | NAME_ACTIONS)[name].act(case, *arguments)
     except Refusal:
         outcome.steps.pop()
         return False
@@ -91,6 +95,24 @@ def _take_step(case: Case, step: str, outcome: Outcome) -> bool:
     _compare_names(case, outcome)
     outcome.counts[name] += 1
     return True
+
+
+@contextmanager
+def _try_before_search(
+    case: Case, recipients: dict[str, Recipient], outcome: Outcome
+) -> Iterator[None]:
+    """Keep the search for a new register back while each relative tries all his copies."""
+    exchange = case.exchange
+    with patch.object(exchange, "lost", _SEARCH):
+        yield
+        exchange.deliver()
+    for relative in (one for one in recipients.values() if one.name not in _NO_RELATIVES):
+        for way, document, mark in relative.open_every_copy():
+            said = f"{relative.name} opens {mark} in {document} ({way})"
+            leak = Leak("paused until searched", "words", lasting=False)
+            outcome.leaks.setdefault(leak, (len(outcome.steps), said))
+        outcome.counts["paused for a search"] += relative.count_paused()
+    exchange.deliver_again(exchange.said[_SEARCH])
 
 
 def _compare_names(case: Case, outcome: Outcome) -> None:

@@ -18,6 +18,7 @@ from services.redaction.engine.second_reading import passage_keys
 from services.redaction.handlers.approving.questions import clearance
 from services.redaction.handlers.documents.recipients.choices import CaseRecipients
 from services.redaction.handlers.rules import reconciling
+from services.storage.domain.records import CopyWait
 from tests.security.sequences import model
 from tests.security.sequences.drawing import ACTIONS
 from tests.security.sequences.exchange import Exchange
@@ -268,7 +269,7 @@ def test_every_action_takes_effect(exchange, monkeypatch):
         "in no pack", "recalled", "withheld", "withheld elsewhere", "registered",
         "taken out everywhere", "withdrawn", "replaced", "not kept", "left out",
     )  # fmt: skip
-    wanted = (*ACTIONS, *(f"closed: {rule}" for rule in rules), *_OPENED)
+    wanted = (*ACTIONS, *(f"closed: {rule}" for rule in rules), *_OPENED, "paused for a search")
     assert [one for one in wanted if not outcome.counts[one]] == []
 
 
@@ -296,6 +297,14 @@ def test_a_planted_fault_is_found(exchange, monkeypatch, lost, steps, leak):
     said = describe_leak(shorten(exchange, outcome, leak), leak)
     assert "aunt" not in said
     assert leak in play_script(exchange, said.splitlines()[1].strip().split("; ")).leaks
+
+
+def test_a_relative_who_reads_before_the_search_is_found(exchange, monkeypatch):
+    """The control of the pause: storage is made to ignore it."""
+    monkeypatch.setattr(CopyWait, "stops_reading", lambda *_: False)
+    outcome = play_script(exchange, f"{_NOTE}; register A1".split("; "))
+
+    assert Leak("paused until searched", "words", lasting=False) in outcome.leaks
 
 
 _derive_key = passage_keys._derive_key

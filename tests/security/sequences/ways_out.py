@@ -17,7 +17,7 @@ from services.intake.review.handlers.publication.public_reviews import (
 )
 from shared.domain.errors import Refused
 from shared.ports.source import BytesSource
-from shared.ports.vault import COPY_WITHDRAWN
+from shared.ports.vault import COPY_WAITS, COPY_WITHDRAWN
 from shared.reader import released
 from tests.security.sequences import papers
 from tests.security.sequences.case import Case, read_answer
@@ -37,6 +37,9 @@ class Copy:
 
 
 def _is_open(answer: TestResponse) -> bool:
+    if answer.status_code == 409:
+        assert COPY_WAITS in answer.text, answer.text  # whatever paused it
+        return False
     assert answer.status_code in {200, *_CLOSED}, (answer.request.path, answer.status_code)
     return answer.status_code == 200
 
@@ -118,6 +121,16 @@ class Recipient:
             self._tried[copy.item] = (copy.item in listed, self.find_rules(copy))
         if due:
             yield from self._open_bundle(due[0])
+
+    def open_every_copy(self) -> Iterator[tuple[str, str, str]]:
+        """The same, of all that they were ever offered, whether or not anything has changed."""
+        self._tried.clear()
+        return self.open_all(again=True)
+
+    def count_paused(self) -> int:
+        """How many documents they are told are paused."""
+        releases = read_answer(self.case.ask_storage(self.name, "GET", "/releases"))
+        return sum(release["paused_documents"] for release in releases)
 
     def _list_copies(self) -> set[str]:
         listed = set()
