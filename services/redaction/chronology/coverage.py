@@ -19,9 +19,12 @@ class Shortfall(NamedTuple):
     cited: str
     sender: str
     passages: int = 0
+    is_paused: bool = False
 
     def describe(self) -> str:
         """Return what the chronology lacks of the file, for a download."""
+        if self.is_paused:
+            return "Paused while we make some checks, so events may be missing. Try again later"
         if not self.passages:
             return "No events from this document are in the chronology"
         return f"This document gave events, and has other text. {self.describe_passages()}"

@@ -282,6 +282,14 @@ def test_a_long_run_of_withheld_words_pauses_a_professionals_copy(case):
         "redaction", case.make_id("reviewer"), f"/cases/{case.id}/chronology"
     )
     assert "1 document is paused" in said(page.text)
+    assert case.ask("reviewer", "GET", f"/cases/{case.id}/chronology")["paused_documents"] == 1
+    download = case.exchange.ask(
+        "redaction",
+        case.make_id("reviewer"),
+        "GET",
+        f"/cases/{case.id}/chronology/download?type=csv",
+    )
+    assert "Paused while we make some checks" in download.text
 
 
 class SignedText:

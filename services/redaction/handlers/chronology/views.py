@@ -301,6 +301,9 @@ def exported(
         listed = chronology.list_unused()
         # The manager passes her download on, so it names only files that its audience has.
         shortfalls = [lack for file, lack in chronology.list_shortfalls() if file.is_in_view]
+    if viewer.released and (paused := viewer.released.paused_documents):
+        cited = "1 document" if paused == 1 else f"{paused} documents"
+        shortfalls.append(Shortfall(cited, "Not shown", is_paused=True))
     made = export(events, chronology.dating, file_type, episodes, listed, shortfalls)
     content = made.content
     if file_type == "pdf":

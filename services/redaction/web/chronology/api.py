@@ -58,6 +58,7 @@ class ChronologySchema(Schema):
 
     ``listed``, if there is any, has the place, reason and words of what is no event.
     ``incomplete``, if there is any, has the caller's files that gave no events or only some.
+    ``paused_documents``, if there are any, give no rows for now.
     """
 
     total = fields.Integer()
@@ -65,6 +66,7 @@ class ChronologySchema(Schema):
     left_out = fields.List(fields.List(fields.String()))
     listed = fields.List(fields.List(fields.String()))
     incomplete = fields.List(fields.Nested(IncompleteFileSchema))
+    paused_documents = fields.Integer()
 
 
 class RowMarkSchema(Schema):
@@ -201,4 +203,7 @@ def _listed(
     ]
     if incomplete:
         answer["incomplete"] = incomplete
+    released = chronology.viewer.released
+    if released and released.paused_documents:
+        answer["paused_documents"] = released.paused_documents
     return answer
