@@ -48,7 +48,7 @@ def _is_western_utf8(data: bytes) -> bool:
     """Return whether these bytes are UTF-8 for letters that Windows-1252 has.
 
     Mail programs label such text with their machine's encoding, and a name would be garbled. True
-    Windows text can be valid UTF-8 too, but then for a rare letter: "ZOË’S" would read "ZO˒S".
+    Windows text can be valid UTF-8 too, as "Ë" before an apostrophe is, but for a rare letter.
     """
     try:
         data.decode().encode("cp1252")
