@@ -25,6 +25,7 @@ EXPLICIT_ACTS = {
     "handlers/documents/copies/withdrawals.py:withdraw_edition": "it is the act itself",
     "handlers/documents/copies/withdrawals.py:withdraw_editions": "it is the act, for a whole document",
     "handlers/reading/twins.py:_close_item": "the same file is withdrawn as the wrong child's",
+    "handlers/reading/twins.py:_close_copies_with_name": "that file's name goes with it",
     "handlers/reading/versions/ended_versions.py:on_document_withdrawn": "the document is withdrawn",
     "handlers/reading/versions/ended_versions.py:supersede": "the document is replaced",
     "handlers/reading/readings.py:_replace_earlier": "a new version of the document has arrived",

@@ -34,6 +34,7 @@ from services.redaction.handlers.documents.papers.own_papers import is_paper
 from services.redaction.handlers.documents.parsed_readings import compute_once
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.documents.withheld_passages import withheld_from
+from services.redaction.handlers.documents.wrong_child import find_twin_names
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.file_types.filetypes import PICTURES
 from shared.domain.wrong_child import TWIN_REASONS
@@ -180,7 +181,18 @@ class DocumentOmissions:
     def list_withheld(
         self, item: Item, audience: Audience, register: Register, *, for_request: bool
     ) -> list[Replacement]:
-        """Return only what withheld passages take from a file."""
+        """Return only what withheld passages and closed attachments take from a file."""
+        withheld = self._list_in_passages(item, audience, register, for_request=for_request)
+        return self._add_twin_names(item, withheld)
+
+    def _add_twin_names(self, item: Item, withheld: list[Replacement]) -> list[Replacement]:
+        """Add the names of a wrong child's attachments, which may say who she is."""
+        names = find_twin_names(item, self.items.values(), self.open_reading)
+        return add_unchosen(self.open_reading(item).text, withheld, names) if names else withheld
+
+    def _list_in_passages(
+        self, item: Item, audience: Audience, register: Register, *, for_request: bool
+    ) -> list[Replacement]:
         passages = self.passages
         if for_request:
             passages = [passage for passage in passages if not is_asked_afresh(passage)]
@@ -190,7 +202,8 @@ class DocumentOmissions:
         self, item: Item, audience: Audience, register: Register, *, for_request: bool
     ) -> Omissions:
         """Return all that an audience's copy of a file leaves out."""
-        withheld = self.list_withheld(item, audience, register, for_request=for_request)
+        in_passages = self._list_in_passages(item, audience, register, for_request=for_request)
+        withheld = self._add_twin_names(item, in_passages)
         selections = _list_deciding(self.selections, audience, for_request=for_request)
         is_relative = audience.kind is AudienceKind.FAMILY
         if not self.is_record(item) and not for_request and self._is_in_comment(item):
@@ -211,7 +224,7 @@ class DocumentOmissions:
             pictures = [picture for passage in passages for picture in passage.pictures]
             unchosen = []
             for choices in _list_file_choices(item, audience, selections):
-                unchosen += list_unchosen(reading.text, passages, choices, _cover(withheld))
+                unchosen += list_unchosen(reading.text, passages, choices, _cover(in_passages))
 
         gone = Covered(unchosen)
         return Omissions(

@@ -4,16 +4,21 @@
 runs when a decision is heard, and in the transaction that stores a newly read document.
 
 A twin is held back as an unreadable file is, which keeps it out of every list, table and copy. Its
-marks and answers stay stored. Storage is told, and then refuses to open it for any person.
+marks and answers stay stored. Storage is told, and then refuses to open it for any person. Its name
+is left out of the copies of the email that has it attached.
 """
 
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 from typing import NamedTuple
 
 from services.redaction.domain.closed_items import ClosedItem, WrongFileFact
+from services.redaction.domain.copies.approved import ApprovedCopy, CopyContents
 from services.redaction.domain.marks.workbench_records import PageCopy
+from services.redaction.domain.ranges import Covered
+from services.redaction.domain.reading.parts import is_telling_name
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     CaseRegister,
@@ -23,14 +28,21 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.second_reading.records import Why
+from services.redaction.handlers.documents.case_files import pass_over
 from services.redaction.handlers.documents.copies.proved_documents import announce_if_proved
-from services.redaction.handlers.documents.copies.withdrawals import LIVE, withdraw_edition
+from services.redaction.handlers.documents.copies.withdrawals import (
+    LIVE,
+    announce_submitted,
+    withdraw_edition,
+)
 from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
     unreadable,
 )
 from services.redaction.handlers.documents.second_reading.reopenings import note_reopening
+from services.redaction.handlers.documents.selections import open_to_compare
+from services.redaction.handlers.documents.wrong_child import find_twin_names
 from services.redaction.handlers.reading.unlocked_copies import UNLOCKED
 from services.redaction.handlers.reading.versions import ended_versions
 from services.redaction.handlers.rules.reconciling import (
@@ -185,6 +197,7 @@ def _settle_document(
                 released.append(before)
         else:
             _close_item(item, review, verdict, before, uow)
+            _close_copies_with_name(item, review, TWIN_REASONS[verdict.access], uow, vault)
     if not has_changed:
         return False
 
@@ -260,6 +273,40 @@ def _close_item(
     for edition in uow.find(Edition, item=item.id, state=LIVE):
         withdraw_edition(edition, reason, uow)
     _announce_access(item, verdict, uow)
+
+
+def _close_copies_with_name(
+    twin: Item, review: Review, reason: str, uow: UnitOfWork, vault: Vault
+) -> None:
+    """Withdraw the copies of the email around a twin in which its name can be read."""
+    files = uow.find(Item, document=twin.document, version=twin.version)
+    holder_path = twin.path.rpartition(".")[0]
+    email = next((file for file in files if file.path == holder_path), None)
+    editions = uow.find(Edition, item=email.id, state=LIVE) if email else []
+    if email is None or not editions:
+        return
+
+    # If the email cannot be opened, nobody can say that a copy lacks the name.
+    showing = editions
+    with pass_over(email), ignore_destroyed_key():
+        text = open_to_compare(vault, email).text
+        names = find_twin_names(email, files, partial(open_to_compare, vault))
+        showing = [edition for edition in editions if _shows_name(edition, text, names, uow)]
+    for edition in showing:
+        withdraw_edition(edition, reason, uow)
+    if showing and review.state is ReviewState.SUBMITTED:
+        announce_submitted(review, uow)
+
+
+def _shows_name(
+    edition: Edition, text: str, names: Sequence[tuple[int, int]], uow: UnitOfWork
+) -> bool:
+    # A copy has no record until its case is converted, and then counts as hiding nothing.
+    replaced = []
+    for record in uow.find(ApprovedCopy, id=edition.id):
+        replaced += CopyContents.from_bytes(record.contents).replaced
+    hidden = Covered((place.start, place.end) for place in replaced)
+    return any(is_telling_name(text, name, hidden) for name in names)
 
 
 def _release_item(item: Item, before: ClosedItem, uow: UnitOfWork) -> None:

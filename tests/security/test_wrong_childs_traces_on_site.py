@@ -1,0 +1,25 @@
+"""What else tells of a wrong child's file, with intake and the real verifier."""
+
+import pytest
+
+from tests.builders import files
+from tests.security.test_wrong_child_twins import approve_again, twins
+
+__all__ = ["twins"]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
+
+
+def test_an_email_is_shared_again_without_its_attachments_name(twins):
+    """The verifier passes a copy whose message has other words of that name."""
+    wrong = b"Another pupil had chickenpox."
+    alone = twins.send("school", "note.txt", wrong)
+    attachments = {"timetable after exclusion.txt": wrong}
+    email = twins.send("school", "mail.eml", files.eml("A timetable.", attachments=attachments))
+    twins.share(email)
+
+    twins.withdraw("school", alone)
+    approve_again(twins, email)
+
+    read = twins.read_all("exclusion", email)
+    assert "timetable" in read["reviewer copy"]
+    assert "exclusion" not in read["reviewer copy"] + read["reviewer search"]
