@@ -19,6 +19,7 @@ from services.redaction.domain.case_table.terms import is_stranger
 from services.redaction.domain.detection.found_names import FileFindings
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.marks.decisions import is_identified, reopen_as_doubt, span_of
+from services.redaction.domain.names.person_names import list_pieces
 from services.redaction.domain.names.uncertain_labels import is_uncertain
 from services.redaction.domain.records import (
     CaseRegister,
@@ -52,6 +53,8 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 
 _DIGEST_LENGTH = 32  # hexadecimal characters
+_OUTDATED = "outdated"
+"""Stands for the hash of a file's namesakes. It equals no real hash, so the file is due again."""
 
 
 def identify_proposals(
@@ -170,6 +173,45 @@ def follow_namesakes(case: str, uow: UnitOfWork, vault: Vault) -> bool:
     return has_changed
 
 
+def note_longer_names(review: Review, uow: UnitOfWork, vault: Vault) -> None:
+    """Have the files resolved again in which a full name may mean somebody in a new document.
+
+    "Daniel Mensah" may be the Daniel Mensah Okoro who is named only now. This is no part of a
+    file's hash of namesakes, because another hash would open stored documents at an upgrade.
+    """
+    case = review.case
+    files = load_files(case, None, uow, vault)
+    newcomers: set[Person] = set()
+    others = []
+    for summary in _summarise_files(case, open_salt(case, uow, vault), files).values():
+        if summary.file.item.document == review.id:
+            newcomers.update(summary.people)
+        else:
+            others.append(summary)
+    newcomers.difference_update(*(summary.people for summary in others))
+
+    # A large case has many names, so each is held only against those who bear its first word.
+    by_word = defaultdict(list)
+    for person in newcomers:
+        for word in person.list_words():
+            by_word[word].append(person)
+    names = {name for summary in others for name in summary.full_names}
+    shorter = {
+        name for name in names if any(_has_longer_name(new, name) for new in by_word[name[0]])
+    }
+    for summary in others:
+        if not shorter.isdisjoint(summary.full_names):
+            for findings in uow.find(FileFindings, id=summary.file.item.id):
+                uow.save(replace(findings, namesakes=_OUTDATED))
+
+
+def _has_longer_name(person: Person, name: tuple[str, ...]) -> bool:
+    """Return whether a person bears every word of a name, and more."""
+    pieces = list_pieces(name)
+    is_longer = any(len(list_pieces(own)) > len(pieces) for own in person.names)
+    return is_longer and person.list_words().issuperset(pieces)
+
+
 def _load_stored_digests(case: str, uow: UnitOfWork) -> list[tuple[str, str | None]]:
     """Return each file's id and the hash of the namesakes with which it was resolved, by id."""
 
@@ -201,6 +243,7 @@ class _Summary(NamedTuple):
     unmatched_words: set[str]
     matched_words: set[str]
     full_name_words: set[str]
+    full_names: set[tuple[str, ...]]
 
 
 class _Namesakes:
@@ -264,7 +307,7 @@ def _summarise_files(case: str, salt: bytes, files: Iterable[NotedFile]) -> dict
 def _summarise(file: NotedFile) -> _Summary:
     unmatched_words: set[str] = set()
     matched_words: set[str] = set()
-    full_name_words: set[str] = set()
+    full_names: set[tuple[str, ...]] = set()
     for marks in file.marks:
         key = marks.key
         if not file.words or key.category not in PEOPLE:
@@ -272,12 +315,14 @@ def _summarise(file: NotedFile) -> _Summary:
         _title, words = split_name(file.words.get_words(key))
         words_but_initials = [word for word in words if len(word) > 1]
         if len(words_but_initials) > 1:
-            full_name_words.update(words_but_initials)
+            full_names.add(tuple(words_but_initials))
         elif is_stranger(key.category, key.entry, key.detector):
             unmatched_words.update(list_keys(words))
         else:
             matched_words.update(list_keys(words))
-    return _Summary(file, set(_list_people(file)), unmatched_words, matched_words, full_name_words)
+    people = set(_list_people(file))
+    full_name_words = set(chain.from_iterable(full_names))
+    return _Summary(file, people, unmatched_words, matched_words, full_name_words, full_names)
 
 
 class _ChangedName(NamedTuple):
