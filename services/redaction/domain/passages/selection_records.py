@@ -68,7 +68,7 @@ class LeftOutSentences:
     labels_stamp: str | None = None
     """The state of the labels with which they were last hashed. Release 0.6.0 hashed none."""
     taken_back_passages: tuple[str, ...] | None = None
-    """Lines for the passages that were taken back: an id of that act, and the passage's blocks."""
+    """A line for each passage or picture taken back: an id of that act, and its blocks or hash."""
 
 
 SELECTION_RECORDS = (

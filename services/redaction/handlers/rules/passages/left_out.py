@@ -22,6 +22,7 @@ from services.redaction.domain.passages.selections import FileChoices, list_piec
 from services.redaction.domain.passages.taking_back import list_taken_back
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading.model import Reading
+from services.redaction.domain.reading.reader_notes import blank_pictures
 from services.redaction.domain.recipients.policy import replacements
 from services.redaction.domain.records import (
     CaseRegister,
@@ -44,6 +45,7 @@ from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.register.stored_register import open_register, open_salt
 from services.redaction.handlers.documents.selections import list_passages
+from services.redaction.handlers.rules.passages.taken_back_pictures import hash_pictures
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
@@ -53,6 +55,8 @@ Range = tuple[int, int]
 _REVIEWER = Audience(AudienceKind.REVIEWER)
 _HASHING = 2
 """It is raised when more is hashed, so that what is stored is hashed again."""
+_PICTURE = "picture:"
+"""In a line of ``taken_back_passages``, it stands before a picture's hash, in place of blocks."""
 
 
 def list_labels(
@@ -100,10 +104,11 @@ def index_left_out(
     blank = LeftOutSentences(selection.id, case, document, selection.audience, b"")
     stored = found[0] if found else blank
     hashed = hash_selection(selection, readings, register, uow, vault)
+    pictures = _list_taken_back_pictures(selection, readings, uow, vault)
     indexed = replace(
         stored,
         taken_back=tuple(sorted(hashed.taken_back)) or None,
-        taken_back_passages=tuple(sorted(hashed.taken_back_passages)) or None,
+        taken_back_passages=tuple(sorted(hashed.taken_back_passages | pictures)) or None,
     )
     if selection.state is not SelectionState.CHOOSING:
         indexed = replace(indexed, hashes=b"".join(sorted(hashed.entries)))
@@ -114,6 +119,24 @@ def index_left_out(
     write = uow.save if found else uow.add
     write(replace(indexed, labels_stamp=stamp))
     return True
+
+
+def _list_taken_back_pictures(
+    selection: Selection, readings: Mapping[Item, Reading], uow: UnitOfWork, vault: Vault
+) -> set[str]:
+    """Return the lines for the pictures that were taken back. No label changes them."""
+    lines = set()
+    for item, reading in readings.items():
+        choices = list_taken_back(selection, item.id)
+        if not choices:
+            continue
+        for picture in hash_pictures(item, reading, uow, vault):
+            start, end = picture.place
+            for choice in choices:
+                if choice.start <= start and end <= choice.end:
+                    key = derive_id(selection.id, choice.verdict, item.id, start, end, _PICTURE)
+                    lines.add(f"{key} {_PICTURE}{picture.hash}")
+    return lines
 
 
 def stamp_labels(case: str, documents: Collection[str], uow: UnitOfWork) -> dict[str, str]:
@@ -211,6 +234,8 @@ def _add_taken_back(selection: Selection, file: _File, hashed: HashedSelection) 
     for approval, ranges in by_approval.items():
         taken = Covered(ranges)
         pieces = [piece for place in passages for piece in taken.list_within(*place)]
+        # Any other picture has the same note, such as "[picture, part 1]".
+        pieces = [(start, end) for start, end in pieces if blank_pictures(text[start:end]).strip()]
         for sentence in file.hash(pieces, is_taken_back=True):
             key = derive_id(selection.id, approval, sentence.as_written)
             hashed.taken_back.add(f"{key} {b''.join(sorted(set(sentence))).hex()}")
@@ -239,7 +264,23 @@ def _list_entries(rows: Sequence[LeftOutSentences]) -> Iterator[tuple[Origin, by
             yield Origin(row.document, audience, key), bytes.fromhex(hashes)
 
 
-def _list_passages(rows: Sequence[LeftOutSentences]) -> Iterator[tuple[Origin, str]]:
+def _list_passages(rows: Sequence[LeftOutSentences]) -> list[tuple[Origin, str]]:
+    lines = _read_lines(rows)
+    return [(origin, blocks) for origin, blocks in lines if not blocks.startswith(_PICTURE)]
+
+
+def load_taken_back_pictures(
+    case: str, audience: Audience, uow: UnitOfWork
+) -> dict[str, list[Origin]]:
+    """Return, by a picture's hash, where it was taken back from a relative."""
+    origins: dict[str, list[Origin]] = {}
+    for origin, line in _read_lines(uow.find(LeftOutSentences, case=case, audience=str(audience))):
+        if line.startswith(_PICTURE):
+            origins.setdefault(line.removeprefix(_PICTURE), []).append(origin)
+    return origins
+
+
+def _read_lines(rows: Sequence[LeftOutSentences]) -> Iterator[tuple[Origin, str]]:
     for row in sorted(rows, key=lambda found: (found.document, found.id)):
         for line in row.taken_back_passages or ():
             key, blocks = line.split()

@@ -33,6 +33,7 @@ from services.redaction.handlers.documents.register.stored_register import open_
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.documents.selections import (
     DocumentOmissions,
+    Omissions,
     list_answered_passages,
 )
 from services.redaction.handlers.documents.versions import list_versions
@@ -43,12 +44,14 @@ from services.redaction.handlers.rules.passages.left_out import (
     list_labels,
     load_asked_about,
     load_left_out,
+    load_taken_back_pictures,
 )
 from services.redaction.handlers.rules.passages.questions import (
     ID_PREFIX,
     PassageReader,
     ask_about_passages,
 )
+from services.redaction.handlers.rules.passages.taken_back_pictures import hash_pictures
 from services.redaction.handlers.rules.second_reading.file_questions import (
     FileState,
     Recipient,
@@ -167,6 +170,7 @@ class DocumentQuestions:
         risks = [
             *secrets.list_risks(audience, withheld),
             *self._ask_about_repeats(secrets, marks, audience, withheld),
+            *self._ask_about_pictures(item, audience, omissions),
             *_ask_about_labels(secrets, marks, audience, withheld),
         ]
         if not self.omissions.is_record(item):
@@ -235,6 +239,38 @@ class DocumentQuestions:
                 )
                 questions.append(question)
         return questions
+
+    def _ask_about_pictures(
+        self, item: Item, audience: Audience, omissions: Omissions
+    ) -> Iterator[Risk]:
+        """Yield the questions about where a relative's copy has a picture that was taken back."""
+        if audience.kind is not AudienceKind.FAMILY:
+            return
+        with self.units() as uow:
+            origins = load_taken_back_pictures(item.case, audience, uow)
+        if not origins:
+            return
+        reading = self.omissions.open_reading(item)
+        with self.units() as uow:
+            pictures = list(hash_pictures(item, reading, uow, self.vault))
+            names = name_documents(item.case, uow)
+
+        withheld = [(place.start, place.end) for place in omissions.withheld]
+        gone = Covered([*withheld, *omissions.unchosen])
+        places: dict[Origin, list[tuple[int, int]]] = defaultdict(list)
+        for picture in pictures:
+            if not gone.holds(*picture.place):
+                for origin in origins.get(picture.hash, ()):
+                    places[origin].append(picture.place)
+        for origin, shown in places.items():
+            where = names[origin.document]
+            asked = [EVERYTHING] if EVERYTHING in shown else shown
+            yield replace(
+                make_risk(f"{item.id} {origin.taken_back_as}", RiskKind.SECRET_SHOWN, asked),
+                item=item.id,
+                source=f"This picture was taken back from {audience.label} in {where}",
+                about=(TAKEN_BACK, origin.taken_back_as),
+            )
 
     def _ask_about_repeats(
         self,
