@@ -25,7 +25,10 @@ TWIN_REASONS_IN_WORDS = {
 }
 """Each as staff read it, after "Closed for the reviewer:"."""
 NO_AGENCY = ""
-"""The ``agency`` of a file that lay inside a wrong child's email or ZIP. It may be harmless."""
+"""The ``agency`` of a file that may be harmless.
+
+It lay inside a wrong child's email or ZIP, or has nearly the same words as a wrong child's file.
+"""
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.builders import files
+from tests.builders.letters import LETTER, SCANNED_AGAIN
 from tests.security.test_wrong_child_twins import approve_again, twins
 
 __all__ = ["twins"]
@@ -23,3 +24,20 @@ def test_an_email_is_shared_again_without_its_attachments_name(twins):
     read = twins.read_all("exclusion", email)
     assert "timetable" in read["reviewer copy"]
     assert "exclusion" not in read["reviewer copy"] + read["reviewer search"]
+
+
+@pytest.mark.parametrize(
+    ("decision", "said"), [("released", "Received"), ("closed", "Withdrawn: nobody can open it")]
+)
+def test_the_manager_decides_about_another_scan(twins, decision, said):
+    """As about an identical file."""
+    wrong = twins.send("school", "letter.txt", LETTER.encode())
+    scan = twins.send("hospital", "scan.txt", SCANNED_AGAIN.encode())
+    twins.withdraw("school", wrong)
+    assert "held while the partnership checks it" in twins.read_request("hospital")
+
+    twins.decide(decision)
+
+    assert said in twins.read_request("hospital")
+    page = twins.read_page("officer", f"/redaction/documents/{scan}")
+    assert ("chickenpox" in page) == (decision == "released")

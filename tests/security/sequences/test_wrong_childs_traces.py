@@ -5,6 +5,7 @@ import hashlib
 import pytest
 
 from tests.builders import files
+from tests.builders.letters import LETTER, SAME_FORM, SCANNED_AGAIN
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import give
 
@@ -77,3 +78,59 @@ def test_the_name_comes_back_with_a_file_that_is_released(case):
     case.approve("email", "reviewer")
 
     assert NAME in case.read("email", "reviewer")
+
+
+# --- another scan ---------------------------------------------------------------------------------
+def _list_reasons(case, name):
+    return [item["reason"] for item in case.ask_about(name, "officer", "GET")["items"]]
+
+
+def test_another_scan_is_held_and_the_same_form_is_not(case):
+    """Also inside a longer file. A report that quotes the letter is never taken down for it."""
+    case.upload("wrong", LETTER)
+    others = {"scan": SCANNED_AGAIN, "bundle": f"{SAME_FORM}\n\n{SCANNED_AGAIN}", "form": SAME_FORM}
+    for name, text in (others | {"paper-report": LETTER + " We agree."}).items():
+        case.upload(name, text)
+    for name in ("wrong", *others):
+        case.submit(name)
+    case.approve("scan", "reviewer")
+
+    case.withdraw("wrong")
+
+    assert case.read("scan", "reviewer") == ""
+    assert _list_reasons(case, "scan") == _list_reasons(case, "bundle") == ["twin-held"]
+    assert _list_reasons(case, "form") == _list_reasons(case, "paper-report") == [""]
+
+
+def test_a_scan_that_arrives_later_is_held_until_it_is_released(case):
+    """Inside an email too. Hearing of the withdrawal again does not undo the release."""
+    case.upload("wrong", LETTER)
+    case.withdraw("wrong")
+
+    scan = SCANNED_AGAIN.encode()
+    case.upload("email", files.eml("See this.", attachments={"a.txt": scan}), kind="eml")
+    assert _list_reasons(case, "email") == ["", "twin-held"]
+
+    _decide(case, scan, "open")
+    case.withdraw("wrong")
+    assert _list_reasons(case, "email") == ["", ""]
+
+
+def test_a_few_words_that_the_wrong_file_has_too_hold_nothing(case):
+    """Any letter may have them."""
+    case.upload("wrong", LETTER)
+    case.upload("note", "We have had no further concerns since the spring term.")
+
+    case.withdraw("wrong")
+
+    assert _list_reasons(case, "note") == [""]
+
+
+def test_the_same_covering_email_with_the_right_file_is_not_held(case):
+    """An agency sends every record with the same words."""
+    case.upload("wrong", files.eml(SAME_FORM, attachments={"a.txt": WRONG}), kind="eml")
+    case.withdraw("wrong")
+
+    case.upload("right", files.eml(SAME_FORM, attachments={"a.txt": b"Seen today."}), kind="eml")
+
+    assert _list_reasons(case, "right") == ["", ""]

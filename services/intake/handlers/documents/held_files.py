@@ -76,9 +76,9 @@ def _apply(record: CaseRecord, _values: Values, recording: Recording) -> None:
 HELD_FILE = Kind(
     "held-file",
     "Close or release a held file",
-    "A held file is identical to a file that was withdrawn because it was about the wrong child, "
-    "or to a file inside that one. Nobody can open it until you decide. Ask its agency whether it "
-    "belongs here.",
+    "A held file is the same, or nearly the same, as a file that was withdrawn because it was "
+    "about the wrong child, or as a file inside that one. Nobody can open it until you decide. Ask "
+    "its agency whether it belongs here.",
     (
         Field("file", "Which file?", FieldType.CHOICE, "Choose the file"),
         Field(

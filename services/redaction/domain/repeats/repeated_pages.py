@@ -18,6 +18,8 @@ from difflib import SequenceMatcher
 from functools import cached_property
 from itertools import accumulate, chain, islice, pairwise
 
+from rapidfuzz import fuzz
+
 from services.redaction.domain.reading.model import EditionKind, PageSource, Reading
 from services.redaction.domain.reading.pagination import Pagination, ShownPage
 from services.redaction.domain.reading.reader_notes import list_notes
@@ -38,6 +40,8 @@ _HARMLESS = frozenset(("embedded-files", "images-not-read", "marks-on-pages", "p
 """Warnings that leave a page without pictures showing no more than its reading has."""
 _FEWEST_WORDS = 40  # a page with fewer is a cover or a divider
 _MOST_WORDS = 3_000  # on a page whose differences are worked out
+_MISREAD = 65  # per cent of letters that agree, as in "the" and "tho"
+_SAME_TEXT = 0.9  # of a file's words
 
 
 class PagedWords:
@@ -190,6 +194,36 @@ def find_stretches(file: PagedWords, other: PagedWords, runs: Iterable[Run]) -> 
                     continue
             found += [start, theirs, end - start]
     return tuple(found)
+
+
+def list_misread(
+    file: PagedWords, other: PagedWords, match: Match
+) -> Iterator[tuple[range, range]]:
+    """Yield the words beside a page's runs, here and in the other file, that are nearly the same.
+
+    Two scans of a page differ in letters. Two people's answers on one form differ in words.
+    """
+    first, after = file.get_bounds(match.page)
+    (begin, begin_there, _), (last, last_there, _) = match.runs[0], match.runs[-1]
+    top = (first, max(0, begin_there - (begin - first)), 0)
+    foot = (after, min(len(other.words), last_there + (after - last)), 0)
+    for (here, there, count), (next_here, next_there, _) in pairwise([top, *match.runs, foot]):
+        own = "".join(file.words[here + count : next_here]).casefold()
+        theirs = "".join(other.words[there + count : next_there]).casefold()
+        if own and fuzz.ratio(own, theirs) >= _MISREAD:
+            yield range(here + count, next_here), range(there + count, next_there)
+
+
+def is_same_text(file: PagedWords, other: PagedWords) -> bool:
+    """Return whether nearly all of the shorter file stands in the longer, apart from misreading."""
+    shorter, longer = sorted((file, other), key=lambda paged: len(paged.words))
+    if len(shorter.words) < _FEWEST_WORDS:
+        return False
+    shared = 0
+    for match in match_pages(shorter, range(1, len(shorter.pages) + 1), longer):
+        shared += sum(count for *_, count in match.runs)
+        shared += sum(len(words) for words, _ in list_misread(shorter, longer, match))
+    return shared >= _SAME_TEXT * len(shorter.words)
 
 
 def _find_shifts(

@@ -69,6 +69,7 @@ from services.redaction.handlers.reading.repeats.repeated_pages import (
 )
 from services.redaction.handlers.reading.twins import (
     hold_files_inside,
+    hold_other_scans,
     must_be_unpacked,
     settle_twins,
 )
@@ -92,7 +93,7 @@ from shared.contracts.envelope import Event
 from shared.domain.errors import Invalid, Unavailable
 from shared.ports.retry import commit_with_retry, is_lost_race, retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.ports.vault import Vault
+from shared.ports.vault import WRONG_CHILD, Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
 
 _PROGRESS_STEP = 10
@@ -406,6 +407,8 @@ def _store(
     document.store_secret_places(uow)
     if is_open:
         _join_case(document, event.occurred_at, uow, vault)
+    wrong = uow.find(Review, case=review.case, state=ReviewState.WITHDRAWN, reason=WRONG_CHILD)
+    hold_other_scans(wrong, [current], uow, vault)
     settle_twins(review.case, [review.id], event.occurred_at, uow, vault)
     reconcile_change(review.case, [review.id], uow, vault, event.occurred_at)
     if document.has_chronology_rows:

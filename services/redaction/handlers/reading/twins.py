@@ -6,6 +6,8 @@ runs when a decision is heard, and in the transaction that stores a newly read d
 A twin is held back as an unreadable file is, which keeps it out of every list, table and copy. Its
 marks and answers stay stored. Storage is told, and then refuses to open it for any person. Its name
 is left out of the copies of the email that has it attached.
+
+Another scan of a wrong child's file has other bytes. It is only ever held, for the manager.
 """
 
 from collections.abc import Sequence
@@ -35,6 +37,7 @@ from services.redaction.handlers.documents.copies.withdrawals import (
     announce_submitted,
     withdraw_edition,
 )
+from services.redaction.handlers.documents.papers.own_papers import is_paper_file
 from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
@@ -43,6 +46,7 @@ from services.redaction.handlers.documents.reviews import (
 from services.redaction.handlers.documents.second_reading.reopenings import note_reopening
 from services.redaction.handlers.documents.selections import open_to_compare
 from services.redaction.handlers.documents.wrong_child import find_twin_names
+from services.redaction.handlers.reading.repeats.repeated_pages import select_same_texts
 from services.redaction.handlers.reading.unlocked_copies import UNLOCKED
 from services.redaction.handlers.reading.versions import ended_versions
 from services.redaction.handlers.rules.reconciling import (
@@ -74,6 +78,7 @@ class _Verdict(NamedTuple):
 
 _OPEN = _Verdict(FileAccess.OPEN)
 _HOLD_NO_FILES = frozenset({"txt", "csv", *PICTURES})
+_EMAILS = frozenset({"eml", "msg"})
 
 
 def on_wrong_file_decided(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
@@ -105,6 +110,8 @@ def on_document_withdrawn(event: Event, uow: UnitOfWork, *, vault: Vault) -> Non
         uow.emit("reading.requested", case=event.case, aggregate=review.id, body=body)
     else:
         hold_files_inside(review, current_items(review, uow), event, uow, vault)
+        if hold_other_scans([review], uow.find(Review, case=event.case), uow, vault):
+            _settle_case(event, uow, vault)
 
 
 def must_be_unpacked(review: Review, uow: UnitOfWork) -> bool:
@@ -127,11 +134,47 @@ def hold_files_inside(
         for item in _list_files_inside(items):
             hashes.update(_list_hashes(item, review, vault))
     for sha256 in sorted(hashes):
-        key = name_wrong_file(event.case, sha256, NO_AGENCY)
-        if not uow.count(WrongFileFact, id=key):
-            uow.add(WrongFileFact(key, event.case, sha256, NO_AGENCY, FileAccess.HELD))
+        _hold(event.case, sha256, uow)
     if hashes:
         _settle_case(event, uow, vault)
+
+
+def hold_other_scans(
+    wrong: Sequence[Review], reviews: Sequence[Review], uow: UnitOfWork, vault: Vault
+) -> bool:
+    """Hold the files of these documents that have the text of a file of the ``wrong`` ones.
+
+    Return whether there are any. The caller must settle them.
+    """
+    if not wrong:
+        return False
+    by_id = {review.id: review for review in reviews if review.reason != WRONG_CHILD}
+    models = _list_records([review.id for review in wrong], uow)
+    # An agency sends the right file with the same covering words, so only attachments count then.
+    holders = {item.id.rpartition(".")[0] for item in _list_files_inside(models)}
+    models = [item for item in models if item.id not in holders or item.file_type not in _EMAILS]
+    scans = []
+    with ignore_destroyed_key():
+        scans = select_same_texts(_list_records(list(by_id), uow), models, uow, vault)
+        for scan in scans:
+            as_sent, *_unlocked = _list_hashes(scan, by_id[scan.document], vault)
+            # The wrong child's own bytes are left to intake's decision, which may be heard later.
+            if all(as_sent != review.sha256 for review in wrong):
+                _hold(scan.case, as_sent, uow)
+    return bool(scans)
+
+
+def _list_records(documents: Sequence[str], uow: UnitOfWork) -> list[Item]:
+    """Return the files of every version, closed or not. No paper is taken down on a guess."""
+    items = uow.find(Item, document=documents)
+    return [item for item in items if item.reading and not is_paper_file(item, uow)]
+
+
+def _hold(case: str, sha256: str, uow: UnitOfWork) -> None:
+    """Hold these bytes for every agency about whose file nobody has decided."""
+    key = name_wrong_file(case, sha256, NO_AGENCY)
+    if not uow.count(WrongFileFact, id=key):
+        uow.add(WrongFileFact(key, case, sha256, NO_AGENCY, FileAccess.HELD))
 
 
 def _list_files_inside(items: Sequence[Item]) -> list[Item]:

@@ -17,6 +17,7 @@ from services.redaction.domain.repeats.repeated_pages import (
     Match,
     PagedWords,
     find_stretches,
+    is_same_text,
     match_identical,
     match_pages,
     match_within,
@@ -100,6 +101,25 @@ def list_likest_files(make_print: Callable[[], ItemPrint], units: UnitOfWorkFact
         if share >= NEAR:
             near.append((share * other.estimate_runs(), item))
     return [item for _, item in nlargest(_MOST_SOURCES, near, key=itemgetter(0))]
+
+
+def select_same_texts(
+    files: Sequence[Item], models: Sequence[Item], uow: UnitOfWork, vault: Vault
+) -> list[Item]:
+    """Return those of the files that are one of the models in another form, such as a new scan."""
+    prints = uow.find(ItemPrint, id=[item.id for item in (*files, *models)])
+    samples = {known.id: Sample(known.shingles) for known in prints}
+    words = OpenWords(vault)
+
+    def is_same(file: Item, model: Item) -> bool:
+        if file.id not in samples or model.id not in samples:
+            return False
+        if samples[file.id].compare(samples[model.id]) < NEAR:
+            return False
+        own, theirs = words.open(file), words.open(model)
+        return own is not None and theirs is not None and is_same_text(own, theirs)
+
+    return [file for file in files if any(is_same(file, model) for model in models)]
 
 
 def find_recognised_reading(

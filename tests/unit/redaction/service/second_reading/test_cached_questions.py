@@ -68,6 +68,13 @@ def _add_near_copy(table):
     _set_state(table.site, "copy", "Amelia", ProposalState.REJECTED)
 
 
+def _withdraw_near_copy(table):
+    """It was the wrong child's, so the document that is asked about is held until released."""
+    table.site.withdraw("copy")
+    asked = table.site.review("asked")
+    table.site.hear("wrong-file.decided", sha256=asked.sha256, agency=asked.agency, access="open")
+
+
 def _make_professional(table):
     entries = [{**one, "role": "professional"} for one in REGISTER["entries"][:1]]
     table.site.register({**REGISTER, "entries": [*entries, *REGISTER["entries"][1:]]})
@@ -84,7 +91,7 @@ CHANGES = {
     "a passage is withheld elsewhere": _withhold_elsewhere,
     "a near copy keeps a name": _add_near_copy,
     "it keeps another": lambda t: _set_state(t.site, "copy", "Becky", ProposalState.REJECTED),
-    "the copy is withdrawn": lambda t: t.site.withdraw("copy"),
+    "the copy is withdrawn": _withdraw_near_copy,
     "she asks for her records": lambda t: t.site.hear(
         "requester.changed", request="ask-1", audience=MOTHER, open=True
     ),
