@@ -27,7 +27,8 @@ class PageCopy:
     ``identical`` files have the same bytes. ``runs`` are threes and ``differences`` pairs, one
     after another. ``checked_by`` submitted the other file, if a release up to 0.7.0 spared this
     page a look for that. ``stretches`` are threes
-    too, of a page that is the ``same``; release 0.3.0 kept none.
+    too, of a page that is the ``same``; release 0.3.0 kept none. Of any other page they are only
+    the words that two scans spell differently; releases up to 0.7.0 kept none of those.
     """
 
     id: str

@@ -29,6 +29,9 @@ def list_unmatched(copy: PageCopy, source: Hidden, own: Hidden) -> Iterator[date
 
     Of a copy whose ``stretches`` are not known, only the boxes and whole files are compared.
     """
+    if not copy.same:
+        yield from _list_unmatched_misread(copy, source, own)
+        return
     for here, there, length in copy.list_stretches():
         for mark in source.marks.list_touching(there, there + length):
             [place] = _move_range(mark.start, mark.end, [(here, there, length)])
@@ -41,6 +44,24 @@ def list_unmatched(copy: PageCopy, source: Hidden, own: Hidden) -> Iterator[date
     for passage in source.passages:
         if not passage.repeat and not _is_repeated(passage, copy, own.passages):
             yield passage.withheld_at
+
+
+def _list_unmatched_misread(
+    copy: PageCopy, source: Hidden, own: Hidden
+) -> Iterator[datetime | None]:
+    """Do the same for a second scan, of which only the misread words are compared.
+
+    Its boxes lie elsewhere, and most recipients read a date that only one scan has a mark on.
+    """
+
+    def list_hiding(file: Hidden, start: int, length: int) -> list[Proposal]:
+        marks = file.marks.list_touching(start, start + length)
+        return [mark for mark in marks if hides_from_everybody(mark.category, mark.detector)]
+
+    for here, there, length in copy.list_stretches():
+        if not list_hiding(own, here, length):
+            for mark in list_hiding(source, there, length):
+                yield mark.decided_at if mark.decided_by else None
 
 
 def hides_from_everybody(category: str, detector: str) -> bool:

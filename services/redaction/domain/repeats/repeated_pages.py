@@ -12,7 +12,7 @@ import re
 from array import array
 from bisect import bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 from functools import cached_property
@@ -26,6 +26,7 @@ from services.redaction.domain.reading.reader_notes import list_notes
 from services.redaction.domain.reading.senders_words import blank_notes
 from services.redaction.domain.repeats.word_columns import WordColumns, is_same_edge
 from services.redaction.domain.repeats.word_marks import list_marks
+from shared.text.folding import fold_letters
 
 Run = tuple[int, int, int]
 """Equal words: the number of the first in this file and in the other, and how many."""
@@ -86,6 +87,11 @@ class PagedWords:
     def find_lefts(self, word: int) -> dict[int, float] | None:
         """``WordColumns.find_printed`` of the page on which a word stands."""
         return self.columns.find_printed(self.pages[self.find_page(word) - 1].printed)
+
+    def is_recognised(self, page: int) -> bool:
+        """Return whether a page's words were read from its pixels, and so may be misread."""
+        printed = self.pages[page - 1].printed
+        return printed is not None and printed.source is PageSource.OCR
 
     def is_typed(self, page: int) -> bool:
         """Whether a copy of the page shows its words, their layout and marks, and nothing else."""
@@ -212,6 +218,29 @@ def list_misread(
         theirs = "".join(other.words[there + count : next_there]).casefold()
         if own and fuzz.ratio(own, theirs) >= _MISREAD:
             yield range(here + count, next_here), range(there + count, next_there)
+
+
+def find_misread_stretches(
+    file: PagedWords, other: PagedWords, match: Match, is_everyday: Callable[[str], bool]
+) -> tuple[int, ...]:
+    """Return the ``stretches`` of a near copy: each rare word that two scans spell differently.
+
+    A search for what was redacted finds the words that they spell alike.
+    """
+    if not file.is_recognised(match.page) and not any(map(other.is_recognised, match.other_pages)):
+        return ()
+    found: list[int] = []
+    for own_words, their_words in list_misread(file, other, match):
+        spellings = {word: fold_letters(file.words[word]) for word in own_words}
+        for theirs in their_words:
+            their_spelling = fold_letters(other.words[theirs])
+            _, word = max((fuzz.ratio(their_spelling, spellings[own]), own) for own in own_words)
+            spelling = spellings[word]
+            # A detector takes "teacber" for a name, which is no reason to doubt "teacher".
+            if spelling and spelling != their_spelling and not is_everyday(spelling):
+                length = min(len(file.words[word]), len(other.words[theirs]))
+                found += [file.starts[word], other.starts[theirs], length]
+    return tuple(found)
 
 
 def is_same_text(file: PagedWords, other: PagedWords) -> bool:

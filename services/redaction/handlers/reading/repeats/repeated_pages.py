@@ -8,6 +8,7 @@ from heapq import nlargest
 from itertools import chain
 from operator import itemgetter
 
+from services.redaction.detectors.ner.words import is_everyday
 from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.reading.model import PageSource, Reading
 from services.redaction.domain.records import UNDER_REVIEW, Item, ItemPrint, Review
@@ -16,6 +17,7 @@ from services.redaction.domain.repeats.repeated_pages import (
     NEAR_SHARE,
     Match,
     PagedWords,
+    find_misread_stretches,
     find_stretches,
     is_same_text,
     match_identical,
@@ -221,6 +223,10 @@ def _record(
     *,
     identical: bool = False,
 ) -> PageCopy:
+    if match.same:
+        stretches = find_stretches(*words, match.runs)
+    else:
+        stretches = find_misread_stretches(*words, match, is_everyday)
     return PageCopy(
         id=hashlib.sha256(f"{item.id} {match.page} {source.id}".encode()).hexdigest()[:32],
         case=item.case,
@@ -235,7 +241,7 @@ def _record(
         same=match.same,
         runs=tuple(chain.from_iterable(match.runs)),
         differences=tuple(chain.from_iterable(match.differences)),
-        stretches=find_stretches(*words, match.runs) if match.same else (),
+        stretches=stretches,
     )
 
 

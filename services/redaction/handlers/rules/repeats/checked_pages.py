@@ -2,7 +2,8 @@
 
 A ``PageCopy`` says that a page repeats a page of another file, its source. A submitted document is
 opened again, and its copies are withdrawn, once the source hides something that it shows. A
-document that was sent back loses the copies that it still has.
+document that was sent back loses the copies that it still has. In a second scan of a page, that
+holds for the words that the two scans spell differently.
 
 Releases up to 0.7.0 let an officer skip such a page, and stored that in ``checked_by``. Nobody saw
 it in that document, so it is also opened again once its source is gone.
@@ -49,9 +50,14 @@ def list_hidden_there(copies: Sequence[PageCopy], uow: UnitOfWork) -> set[str]:
     page_ids = set()
     for page in copies:
         # A mark that no person decided has no time, and does not count here.
-        if page.same and any(_list_hidden_only_in_source(page, load_hidden)):
+        if _is_comparable(page) and any(_list_hidden_only_in_source(page, load_hidden)):
             page_ids.add(page.id)
     return page_ids
+
+
+def _is_comparable(page: PageCopy) -> bool:
+    """Return whether a page is the same as its source, or is another scan with misread words."""
+    return page.same or bool(page.stretches)
 
 
 def forget_skipped(review: Review, uow: UnitOfWork) -> None:
@@ -144,7 +150,7 @@ def _find_broken(case: str, uow: UnitOfWork, **where: Any) -> list[PageCopy]:
 
     ``where`` selects the ``PageCopy`` records to look at.
     """
-    repeated = uow.find(PageCopy, same=True, **where)
+    repeated = filter(_is_comparable, uow.find(PageCopy, **where))
     pages = [page for page in repeated if page.item != page.source_item]
     if not pages:
         return []
