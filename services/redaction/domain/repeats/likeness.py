@@ -36,6 +36,7 @@ _QUARTER = _SPACE // 4
 _MOST = 16_384
 _SHORT = 512  # hashes; of more, a quarter tells enough, and is quicker to compare
 _FEWEST = 6
+_SHORTEST_NOTE = 3  # words; fewer are equal by chance
 NEAR = 0.4
 """The share of the smaller file's sample that the other holds, from which two files are near."""
 
@@ -60,6 +61,8 @@ def sketch(salt: bytes, text: str) -> bytes:
 
 
 def _list_runs(words: Sequence[str]) -> set[str]:
+    if _SHORTEST_NOTE <= len(words) < _RUN:
+        return {" ".join(words)}
     return {" ".join(words[start : start + _RUN]) for start in range(len(words) - _RUN + 1)}
 
 
@@ -81,7 +84,7 @@ class Sample:
         self.compared = frozenset(self.hashes[: self.count_up_to(self.compared_bound)])
 
     def compare(self, other: Sample) -> float:
-        """Return how much of the smaller text is in the other, 0 to 1; 0 if too little is known."""
+        """Return how much of the smaller text is in the other, from 0 to 1."""
         if self.is_short == other.is_short:
             bound = min(self.compared_bound, other.compared_bound)
             shared = len(self.compared & other.compared)
@@ -90,7 +93,10 @@ class Sample:
             bound = min(short.bound, long.bound)
             shared = sum(map(long.holds, short.hashes))
         fewest = min(self.count_up_to(bound), other.count_up_to(bound))
-        return shared / fewest if fewest >= _FEWEST else 0.0
+        if fewest < _FEWEST:
+            # A share of so few says nothing, so a short note counts only if all of it is there.
+            return 1.0 if 0 < fewest == shared else 0.0
+        return shared / fewest
 
     def estimate_runs(self) -> int:
         """Return about how many different runs of words the text has."""
@@ -252,6 +258,9 @@ def _around(text: str, start: int, end: int) -> tuple[str, str]:
     """The two words before and after a place."""
     before = split_words(text[max(0, start - 60) : start])[-_AROUND:]
     after = split_words(text[end : end + 60])[:_AROUND]
+    if len(before) < _AROUND and len(after) < _AROUND and (before or after):
+        # In a note of a few words, the rest of the note is all the surroundings that there are.
+        return " ".join([*before, "|", *after]), ""
     return (
         " ".join(before) if len(before) == _AROUND else "",
         " ".join(after) if len(after) == _AROUND else "",
