@@ -4,10 +4,17 @@ import pytest
 
 from tests.builders import files
 from tests.builders.letters import LETTER, SCANNED_AGAIN
-from tests.security.test_wrong_child_twins import approve_again, twins
+from tests.builders.twins import Twins
+from tests.security.canary.site import open_site
 
-__all__ = ["twins"]
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
+
+
+@pytest.fixture
+def twins(tmp_path):
+    """A site with one case."""
+    with open_site(tmp_path / "site") as site:
+        yield Twins(site)
 
 
 def test_an_email_is_shared_again_without_its_attachments_name(twins):
@@ -19,7 +26,8 @@ def test_an_email_is_shared_again_without_its_attachments_name(twins):
     twins.share(email)
 
     twins.withdraw("school", alone)
-    approve_again(twins, email)
+    approvals = f"/redaction/api/v1/documents/{email}/approvals"
+    twins.case.approver.post(approvals, audiences=["REVIEWER"])
 
     read = twins.read_all("exclusion", email)
     assert "timetable" in read["reviewer copy"]
