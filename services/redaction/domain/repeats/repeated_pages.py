@@ -12,11 +12,13 @@ import re
 from array import array
 from bisect import bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 from functools import cached_property
 from itertools import accumulate, chain, islice, pairwise
+
+from rapidfuzz import fuzz
 
 from services.redaction.domain.reading.model import EditionKind, PageSource, Reading
 from services.redaction.domain.reading.pagination import Pagination, ShownPage
@@ -24,6 +26,7 @@ from services.redaction.domain.reading.reader_notes import list_notes
 from services.redaction.domain.reading.senders_words import blank_notes
 from services.redaction.domain.repeats.word_columns import WordColumns, is_same_edge
 from services.redaction.domain.repeats.word_marks import list_marks
+from shared.text.folding import fold_letters
 
 Run = tuple[int, int, int]
 """Equal words: the number of the first in this file and in the other, and how many."""
@@ -38,6 +41,8 @@ _HARMLESS = frozenset(("embedded-files", "images-not-read", "marks-on-pages", "p
 """Warnings that leave a page without pictures showing no more than its reading has."""
 _FEWEST_WORDS = 40  # a page with fewer is a cover or a divider
 _MOST_WORDS = 3_000  # on a page whose differences are worked out
+_MISREAD = 65  # per cent of letters that agree, as in "the" and "tho"
+_SAME_TEXT = 0.9  # of a file's words
 
 
 class PagedWords:
@@ -82,6 +87,11 @@ class PagedWords:
     def find_lefts(self, word: int) -> dict[int, float] | None:
         """``WordColumns.find_printed`` of the page on which a word stands."""
         return self.columns.find_printed(self.pages[self.find_page(word) - 1].printed)
+
+    def is_recognised(self, page: int) -> bool:
+        """Return whether a page's words were read from its pixels, and so may be misread."""
+        printed = self.pages[page - 1].printed
+        return printed is not None and printed.source is PageSource.OCR
 
     def is_typed(self, page: int) -> bool:
         """Whether a copy of the page shows its words, their layout and marks, and nothing else."""
@@ -190,6 +200,59 @@ def find_stretches(file: PagedWords, other: PagedWords, runs: Iterable[Run]) -> 
                     continue
             found += [start, theirs, end - start]
     return tuple(found)
+
+
+def list_misread(
+    file: PagedWords, other: PagedWords, match: Match
+) -> Iterator[tuple[range, range]]:
+    """Yield the words beside a page's runs, here and in the other file, that are nearly the same.
+
+    Two scans of a page differ in letters. Two people's answers on one form differ in words.
+    """
+    first, after = file.get_bounds(match.page)
+    (begin, begin_there, _), (last, last_there, _) = match.runs[0], match.runs[-1]
+    top = (first, max(0, begin_there - (begin - first)), 0)
+    foot = (after, min(len(other.words), last_there + (after - last)), 0)
+    for (here, there, count), (next_here, next_there, _) in pairwise([top, *match.runs, foot]):
+        own = "".join(file.words[here + count : next_here]).casefold()
+        theirs = "".join(other.words[there + count : next_there]).casefold()
+        if own and fuzz.ratio(own, theirs) >= _MISREAD:
+            yield range(here + count, next_here), range(there + count, next_there)
+
+
+def find_misread_stretches(
+    file: PagedWords, other: PagedWords, match: Match, is_everyday: Callable[[str], bool]
+) -> tuple[int, ...]:
+    """Return the ``stretches`` of a near copy: each rare word that two scans spell differently.
+
+    A search for what was redacted finds the words that they spell alike.
+    """
+    if not file.is_recognised(match.page) and not any(map(other.is_recognised, match.other_pages)):
+        return ()
+    found: list[int] = []
+    for own_words, their_words in list_misread(file, other, match):
+        spellings = {word: fold_letters(file.words[word]) for word in own_words}
+        for theirs in their_words:
+            their_spelling = fold_letters(other.words[theirs])
+            _, word = max((fuzz.ratio(their_spelling, spellings[own]), own) for own in own_words)
+            spelling = spellings[word]
+            # A detector takes "teacber" for a name, which is no reason to doubt "teacher".
+            if spelling and spelling != their_spelling and not is_everyday(spelling):
+                length = min(len(file.words[word]), len(other.words[theirs]))
+                found += [file.starts[word], other.starts[theirs], length]
+    return tuple(found)
+
+
+def is_same_text(file: PagedWords, other: PagedWords) -> bool:
+    """Return whether nearly all of the shorter file stands in the longer, apart from misreading."""
+    shorter, longer = sorted((file, other), key=lambda paged: len(paged.words))
+    if len(shorter.words) < _FEWEST_WORDS:
+        return False
+    shared = 0
+    for match in match_pages(shorter, range(1, len(shorter.pages) + 1), longer):
+        shared += sum(count for *_, count in match.runs)
+        shared += sum(len(words) for words, _ in list_misread(shorter, longer, match))
+    return shared >= _SAME_TEXT * len(shorter.words)
 
 
 def _find_shifts(

@@ -69,6 +69,7 @@ from services.redaction.handlers.reading.repeats.repeated_pages import (
 )
 from services.redaction.handlers.reading.twins import (
     hold_files_inside,
+    hold_other_scans,
     must_be_unpacked,
     settle_twins,
 )
@@ -83,7 +84,7 @@ from services.redaction.handlers.reading.versions.version_before import (
 )
 from services.redaction.handlers.rules.case_table.case_terms import store_words
 from services.redaction.handlers.rules.case_table.following import end_outdated_keeps
-from services.redaction.handlers.rules.names.namesakes import identify_proposals
+from services.redaction.handlers.rules.names.namesakes import identify_proposals, note_longer_names
 from services.redaction.handlers.rules.names.search import search_new_files
 from services.redaction.handlers.rules.reconciling import compare_copies, reconcile_change
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
@@ -92,7 +93,7 @@ from shared.contracts.envelope import Event
 from shared.domain.errors import Invalid, Unavailable
 from shared.ports.retry import commit_with_retry, is_lost_race, retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.ports.vault import Vault
+from shared.ports.vault import WRONG_CHILD, Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
 
 _PROGRESS_STEP = 10
@@ -406,6 +407,8 @@ def _store(
     document.store_secret_places(uow)
     if is_open:
         _join_case(document, event.occurred_at, uow, vault)
+    wrong = uow.find(Review, case=review.case, state=ReviewState.WITHDRAWN, reason=WRONG_CHILD)
+    hold_other_scans(wrong, [current], uow, vault)
     settle_twins(review.case, [review.id], event.occurred_at, uow, vault)
     reconcile_change(review.case, [review.id], uow, vault, event.occurred_at)
     if document.has_chronology_rows:
@@ -499,4 +502,5 @@ def _join_case(document: _ReadDocument, now: datetime, uow: UnitOfWork, vault: V
     for file in document.files:
         if file.reading and file.item.state == "read":
             store_words(file.item, file.reading.text, uow, vault)
+    note_longer_names(review, uow, vault)
     end_outdated_keeps(review, now, uow, vault)

@@ -4,16 +4,23 @@
 runs when a decision is heard, and in the transaction that stores a newly read document.
 
 A twin is held back as an unreadable file is, which keeps it out of every list, table and copy. Its
-marks and answers stay stored. Storage is told, and then refuses to open it for any person.
+marks and answers stay stored. Storage is told, and then refuses to open it for any person. Its name
+is left out of the copies of the email that has it attached.
+
+Another scan of a wrong child's file has other bytes. It is only ever held, for the manager.
 """
 
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 from typing import NamedTuple
 
 from services.redaction.domain.closed_items import ClosedItem, WrongFileFact
+from services.redaction.domain.copies.approved import ApprovedCopy, CopyContents
 from services.redaction.domain.marks.workbench_records import PageCopy
+from services.redaction.domain.ranges import Covered
+from services.redaction.domain.reading.parts import is_telling_name
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     CaseRegister,
@@ -23,14 +30,23 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.second_reading.records import Why
+from services.redaction.handlers.documents.case_files import pass_over
 from services.redaction.handlers.documents.copies.proved_documents import announce_if_proved
-from services.redaction.handlers.documents.copies.withdrawals import LIVE, withdraw_edition
+from services.redaction.handlers.documents.copies.withdrawals import (
+    LIVE,
+    announce_submitted,
+    withdraw_edition,
+)
+from services.redaction.handlers.documents.papers.own_papers import is_paper_file
 from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
     unreadable,
 )
 from services.redaction.handlers.documents.second_reading.reopenings import note_reopening
+from services.redaction.handlers.documents.selections import open_to_compare
+from services.redaction.handlers.documents.wrong_child import find_twin_names
+from services.redaction.handlers.reading.repeats.repeated_pages import select_same_texts
 from services.redaction.handlers.reading.unlocked_copies import UNLOCKED
 from services.redaction.handlers.reading.versions import ended_versions
 from services.redaction.handlers.rules.reconciling import (
@@ -62,6 +78,7 @@ class _Verdict(NamedTuple):
 
 _OPEN = _Verdict(FileAccess.OPEN)
 _HOLD_NO_FILES = frozenset({"txt", "csv", *PICTURES})
+_EMAILS = frozenset({"eml", "msg"})
 
 
 def on_wrong_file_decided(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
@@ -93,6 +110,8 @@ def on_document_withdrawn(event: Event, uow: UnitOfWork, *, vault: Vault) -> Non
         uow.emit("reading.requested", case=event.case, aggregate=review.id, body=body)
     else:
         hold_files_inside(review, current_items(review, uow), event, uow, vault)
+        if hold_other_scans([review], uow.find(Review, case=event.case), uow, vault):
+            _settle_case(event, uow, vault)
 
 
 def must_be_unpacked(review: Review, uow: UnitOfWork) -> bool:
@@ -115,11 +134,47 @@ def hold_files_inside(
         for item in _list_files_inside(items):
             hashes.update(_list_hashes(item, review, vault))
     for sha256 in sorted(hashes):
-        key = name_wrong_file(event.case, sha256, NO_AGENCY)
-        if not uow.count(WrongFileFact, id=key):
-            uow.add(WrongFileFact(key, event.case, sha256, NO_AGENCY, FileAccess.HELD))
+        _hold(event.case, sha256, uow)
     if hashes:
         _settle_case(event, uow, vault)
+
+
+def hold_other_scans(
+    wrong: Sequence[Review], reviews: Sequence[Review], uow: UnitOfWork, vault: Vault
+) -> bool:
+    """Hold the files of these documents that have the text of a file of the ``wrong`` ones.
+
+    Return whether there are any. The caller must settle them.
+    """
+    if not wrong:
+        return False
+    by_id = {review.id: review for review in reviews if review.reason != WRONG_CHILD}
+    models = _list_records([review.id for review in wrong], uow)
+    # An agency sends the right file with the same covering words, so only attachments count then.
+    holders = {item.id.rpartition(".")[0] for item in _list_files_inside(models)}
+    models = [item for item in models if item.id not in holders or item.file_type not in _EMAILS]
+    scans = []
+    with ignore_destroyed_key():
+        scans = select_same_texts(_list_records(list(by_id), uow), models, uow, vault)
+        for scan in scans:
+            as_sent, *_unlocked = _list_hashes(scan, by_id[scan.document], vault)
+            # The wrong child's own bytes are left to intake's decision, which may be heard later.
+            if all(as_sent != review.sha256 for review in wrong):
+                _hold(scan.case, as_sent, uow)
+    return bool(scans)
+
+
+def _list_records(documents: Sequence[str], uow: UnitOfWork) -> list[Item]:
+    """Return the files of every version, closed or not. No paper is taken down on a guess."""
+    items = uow.find(Item, document=documents)
+    return [item for item in items if item.reading and not is_paper_file(item, uow)]
+
+
+def _hold(case: str, sha256: str, uow: UnitOfWork) -> None:
+    """Hold these bytes for every agency about whose file nobody has decided."""
+    key = name_wrong_file(case, sha256, NO_AGENCY)
+    if not uow.count(WrongFileFact, id=key):
+        uow.add(WrongFileFact(key, case, sha256, NO_AGENCY, FileAccess.HELD))
 
 
 def _list_files_inside(items: Sequence[Item]) -> list[Item]:
@@ -185,6 +240,7 @@ def _settle_document(
                 released.append(before)
         else:
             _close_item(item, review, verdict, before, uow)
+            _close_copies_with_name(item, review, TWIN_REASONS[verdict.access], uow, vault)
     if not has_changed:
         return False
 
@@ -260,6 +316,40 @@ def _close_item(
     for edition in uow.find(Edition, item=item.id, state=LIVE):
         withdraw_edition(edition, reason, uow)
     _announce_access(item, verdict, uow)
+
+
+def _close_copies_with_name(
+    twin: Item, review: Review, reason: str, uow: UnitOfWork, vault: Vault
+) -> None:
+    """Withdraw the copies of the email around a twin in which its name can be read."""
+    files = uow.find(Item, document=twin.document, version=twin.version)
+    holder_path = twin.path.rpartition(".")[0]
+    email = next((file for file in files if file.path == holder_path), None)
+    editions = uow.find(Edition, item=email.id, state=LIVE) if email else []
+    if email is None or not editions:
+        return
+
+    # If the email cannot be opened, nobody can say that a copy lacks the name.
+    showing = editions
+    with pass_over(email), ignore_destroyed_key():
+        text = open_to_compare(vault, email).text
+        names = find_twin_names(email, files, partial(open_to_compare, vault))
+        showing = [edition for edition in editions if _shows_name(edition, text, names, uow)]
+    for edition in showing:
+        withdraw_edition(edition, reason, uow)
+    if showing and review.state is ReviewState.SUBMITTED:
+        announce_submitted(review, uow)
+
+
+def _shows_name(
+    edition: Edition, text: str, names: Sequence[tuple[int, int]], uow: UnitOfWork
+) -> bool:
+    # A copy has no record until its case is converted, and then counts as hiding nothing.
+    replaced = []
+    for record in uow.find(ApprovedCopy, id=edition.id):
+        replaced += CopyContents.from_bytes(record.contents).replaced
+    hidden = Covered((place.start, place.end) for place in replaced)
+    return any(is_telling_name(text, name, hidden) for name in names)
 
 
 def _release_item(item: Item, before: ClosedItem, uow: UnitOfWork) -> None:

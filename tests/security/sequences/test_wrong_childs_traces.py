@@ -1,0 +1,136 @@
+"""What else in a case tells of a wrong child's file. The texts are model-written."""
+
+import hashlib
+
+import pytest
+
+from tests.builders import files
+from tests.builders.letters import LETTER, SAME_FORM, SCANNED_AGAIN
+from tests.security.sequences.notes import case, exchange
+from tests.security.sequences.screens import give
+
+__all__ = ["case", "exchange"]
+
+WRONG = b"Another pupil had chickenpox."
+NAME = "kpatel exclusion.txt"
+
+
+def _decide(case, content, access, agency="agency-1"):
+    sha256 = hashlib.sha256(content).hexdigest()
+    case.announce("wrong-file.decided", sha256=sha256, agency=agency, access=access)
+    case.settle()
+
+
+def _send_email(case, name=NAME, body="The timetable is attached."):
+    attachments = {"rota.txt": b"Swimming is on the rota.", name: WRONG}
+    case.upload("email", files.eml(body, attachments=attachments), kind="eml")
+    case.submit("email")
+
+
+# --- the name of an attachment --------------------------------------------------------------------
+@pytest.mark.parametrize("agency", ["agency-1", "agency-2"], ids=["closed", "held"])
+def test_an_attachments_name_goes_with_it(case, agency):
+    """The copy that shows it closes. The next one lacks it, also where the message repeats it."""
+    _send_email(case, body=f"The timetable is in {NAME} as you asked.")
+    case.approve("email", "reviewer")
+    assert "exclusion" in case.read("email", "reviewer")
+
+    _decide(case, WRONG, "closed", agency)
+
+    assert "exclusion" not in case.read("email", "reviewer")
+    assert "Swimming" in case.read("email", "reviewer")
+    case.approve("email", "reviewer")
+    copy = case.read("email", "reviewer")
+    assert "exclusion" not in copy
+    assert "The timetable is in [Withheld] as you asked" in copy
+    assert "rota.txt" in copy
+
+
+def test_only_a_copy_that_shows_the_name_closes(case):
+    """It was chosen for the mother, and not for the father."""
+    _send_email(case)
+    give(case, "email", "timetable")
+    give(case, "email", "timetable", "exclusion", whom="mother")
+
+    _decide(case, WRONG, "closed")
+
+    assert "timetable" in case.read("email")
+    assert case.read("email", "mother") == ""
+
+
+def test_a_name_that_is_redacted_already_closes_no_copy(case):
+    """The ending of a file's name says nothing about a child."""
+    _send_email(case, name="Edith Crabtree.txt")
+    case.approve("email", "reviewer")
+
+    _decide(case, WRONG, "closed")
+
+    assert "timetable" in case.read("email", "reviewer")
+
+
+def test_the_name_comes_back_with_a_file_that_is_released(case):
+    """One approval makes both copies again."""
+    _send_email(case)
+    case.approve("email", "reviewer")
+    _decide(case, WRONG, "closed", "agency-2")
+
+    _decide(case, WRONG, "open")
+    case.approve("email", "reviewer")
+
+    assert NAME in case.read("email", "reviewer")
+
+
+# --- another scan ---------------------------------------------------------------------------------
+def _list_reasons(case, name):
+    return [item["reason"] for item in case.ask_about(name, "officer", "GET")["items"]]
+
+
+def test_another_scan_is_held_and_the_same_form_is_not(case):
+    """Also inside a longer file. A report that quotes the letter is never taken down for it."""
+    case.upload("wrong", LETTER)
+    others = {"scan": SCANNED_AGAIN, "bundle": f"{SAME_FORM}\n\n{SCANNED_AGAIN}", "form": SAME_FORM}
+    for name, text in (others | {"paper-report": LETTER + " We agree."}).items():
+        case.upload(name, text)
+    for name in ("wrong", *others):
+        case.submit(name)
+    case.approve("scan", "reviewer")
+
+    case.withdraw("wrong")
+
+    assert case.read("scan", "reviewer") == ""
+    assert _list_reasons(case, "scan") == _list_reasons(case, "bundle") == ["twin-held"]
+    assert _list_reasons(case, "form") == _list_reasons(case, "paper-report") == [""]
+
+
+def test_a_scan_that_arrives_later_is_held_until_it_is_released(case):
+    """Inside an email too. Hearing of the withdrawal again does not undo the release."""
+    case.upload("wrong", LETTER)
+    case.withdraw("wrong")
+
+    scan = SCANNED_AGAIN.encode()
+    case.upload("email", files.eml("See this.", attachments={"a.txt": scan}), kind="eml")
+    assert _list_reasons(case, "email") == ["", "twin-held"]
+
+    _decide(case, scan, "open")
+    case.withdraw("wrong")
+    assert _list_reasons(case, "email") == ["", ""]
+
+
+def test_a_few_words_that_the_wrong_file_has_too_hold_nothing(case):
+    """Any letter may have them."""
+    case.upload("wrong", LETTER)
+    case.upload("note", "We have had no further concerns since the spring term.")
+
+    case.withdraw("wrong")
+
+    assert _list_reasons(case, "note") == [""]
+
+
+def test_the_same_covering_email_with_the_right_file_is_not_held(case):
+    """An agency sends every record with the same words."""
+    case.upload("wrong", files.eml(SAME_FORM, attachments={"a.txt": WRONG}), kind="eml")
+    case.withdraw("wrong")
+
+    case.upload("right", files.eml(SAME_FORM, attachments={"a.txt": b"Seen today."}), kind="eml")
+
+    assert _list_reasons(case, "right") == ["", ""]
