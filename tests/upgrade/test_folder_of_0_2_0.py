@@ -5,6 +5,7 @@ is built once however the tests are shared out.
 """
 
 import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -43,6 +44,43 @@ def check_public_log(settings: Settings, key: LogKey, checkpoint: str) -> None:
     assert (found.problems, found.hashes_only) == ((), True)
 
 
+def leave_out_closed(story, before):
+    """Return the answers without the school's return, in which the upgrade's search finds more.
+
+    Check that this closed the fathers' copies of it, and no other copy.
+    """
+    officer = story.players["redaction-officer"]
+    closed = {}
+    for listed in officer.api("GET", story._redaction("documents")):
+        path = f"/redaction/api/v1/documents/{listed['id']}"
+        editions = officer.api("GET", path)["editions"]
+        if whom := [one["audience"] for one in editions if one["reason"] == "new-question"]:
+            closed[listed["id"]] = sorted(whom)
+    [(document, whom)] = closed.items()
+    assert whom == ["FAMILY:Father A", "FAMILY:Father B"]
+
+    fathers = ("family-one", "family-two")
+    releases = [release for father in fathers for release in before[father, RELEASES]]
+    items = [item for release in releases for item in release["items"]]
+    gone = [document, *(item["id"] for item in items if item["document"] == document)]
+
+    def without(answer):
+        if isinstance(answer, dict):
+            return {name: without(value) for name, value in answer.items()}
+        if not isinstance(answer, list):
+            return answer
+        rest = [without(one) for one in answer]
+        return [one for one in rest if not any(key in str(one) for key in gone)]
+
+    return {
+        (who, path): without(answer)
+        for (who, path), answer in before.items()
+        if document not in path
+        # These are made of all his copies together.
+        if not (who in fathers and re.search("/(bundle|chronology)", path))
+    }
+
+
 @pytest.mark.slow
 @pytest.mark.long
 def test_the_whole_story_of_the_second_release_opens_with_nothing_lost(tmp_path: Path) -> None:
@@ -68,6 +106,8 @@ def test_the_whole_story_of_the_second_release_opens_with_nothing_lost(tmp_path:
 
     lockgate(PROJECT, settings, "migrate")
     with run_site(PROJECT, settings):
+        before = leave_out_closed(story, before)
+        bundles = [bundle for bundle in bundles if bundle in before]
         check_nothing_is_lost(story, before)
         # 0.2.0 did not ask for a report's own title.
         assert story.public("reviews") == [one | {"report_title": None} for one in published]

@@ -6,6 +6,7 @@ import pytest
 
 from tests.builders import files
 from tests.builders.letters import LETTER, SAME_FORM, SCANNED_AGAIN
+from tests.security.sequences.case import CHILD_NAME
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import give
 
@@ -114,6 +115,16 @@ def test_a_scan_that_arrives_later_is_held_until_it_is_released(case):
     _decide(case, scan, "open")
     case.withdraw("wrong")
     assert _list_reasons(case, "email") == ["", ""]
+
+
+def test_the_same_letter_about_the_right_child_is_not_held(case):
+    """It is what the agency sends next."""
+    case.upload("wrong", f"About Ottoline Quarrington.\n\n{LETTER}")
+    case.withdraw("wrong")
+
+    case.upload("right", f"About {CHILD_NAME}.\n\n{LETTER}")
+
+    assert _list_reasons(case, "right") == [""]
 
 
 def test_a_few_words_that_the_wrong_file_has_too_hold_nothing(case):

@@ -9,9 +9,10 @@ from itertools import chain
 from operator import itemgetter
 
 from services.redaction.detectors.ner.words import is_everyday
+from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.reading.model import PageSource, Reading
-from services.redaction.domain.records import UNDER_REVIEW, Item, ItemPrint, Review
+from services.redaction.domain.records import UNDER_REVIEW, Item, ItemPrint, Proposal, Review
 from services.redaction.domain.repeats.likeness import NEAR, PageSamples, Sample
 from services.redaction.domain.repeats.repeated_pages import (
     NEAR_SHARE,
@@ -35,6 +36,7 @@ from shared.ports.vault import Actor, Vault
 from shared.web.titles import titles_of
 
 _COMPARER = Actor("redaction", "compare")
+_ABOUT_AS_LONG = 1.1
 _MOST_SOURCES = 3  # of one page
 _LONGEST = 5_000_000  # characters of a file that is compared
 
@@ -119,7 +121,15 @@ def select_same_texts(
         if samples[file.id].compare(samples[model.id]) < NEAR:
             return False
         own, theirs = words.open(file), words.open(model)
-        return own is not None and theirs is not None and is_same_text(own, theirs)
+        if own is None or theirs is None or not is_same_text(own, theirs):
+            return False
+        # The same standard letter names somebody else. In a longer file, other pages may do that.
+        is_longer = len(own.words) > _ABOUT_AS_LONG * len(theirs.words)
+        return is_longer or list_registered(file) <= list_registered(model)
+
+    def list_registered(item: Item) -> set[str]:
+        marks = uow.tally(Proposal, ("entry",), item=item.id, category=PEOPLE, detector="register")
+        return {entry for (entry,) in marks if entry}
 
     return [file for file in files if any(is_same(file, model) for model in models)]
 
