@@ -1,8 +1,8 @@
 """Receipts by which one page tells the next that it has shown a copy to the present person.
 
 Publishing leads through pages of two services, and neither may call the other. A receipt travels in
-the address instead. It is sealed under the case's key, so only a page can make one, and it holds
-for one person, one page and one copy. It contains ids only.
+the address instead, and a program quotes it. It is sealed under the case's key, so only a service
+can make one, and it holds for one person, one page and one copy. It contains ids only.
 """
 
 import base64

@@ -1,8 +1,7 @@
-"""In a browser, a paper is published only by somebody who was shown its changes."""
+"""A paper is published only by somebody who was shown its changes."""
 
 from services.intake.domain.case_records import WrongFields
 from services.intake.handlers.case_records import Kind, Recording, check_open
-from shared.web.access.guard import identity
 from shared.web.receipts import Shown, is_receipt_for
 
 
@@ -16,7 +15,7 @@ def require_changes_seen(kind: Kind, receipt: str, recording: Recording) -> str:
 
     Raises WrongFields without the receipt for the copy that would be published now.
     """
-    if not (kind.preview and kind.about and identity().by_cookie):
+    if not (kind.preview and kind.about):
         return ""
     check_open(kind, recording)  # What bars publishing altogether is the more useful answer.
     edition = kind.about({}, recording)

@@ -13,6 +13,7 @@ from functools import partial
 from services.redaction.domain.records import CaseRegister, Item
 from services.redaction.domain.register.linked import LinkedRegister
 from services.redaction.earlier_data import (
+    answered_passages,
     copy_records,
     outdated_copies,
     passages,
@@ -100,7 +101,13 @@ def _convert_case(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
     for document in sorted({edition.document for edition in unrecorded}):
         commit(partial(copy_records.record_older_copies, document=document))
 
-    # 3. Decisions of 0.4.0 and earlier become today's, and may close copies.
+    # 3. Answers that chose a relative's passages become an officer's first choices.
+    with units() as uow:
+        answered = answered_passages.list_documents(case, uow)
+    for document in answered:
+        commit(partial(answered_passages.count_answers_as_chosen, document=document))
+
+    # 4. Decisions of 0.4.0 and earlier become today's, and may close copies.
     outdated_copies.check_older_case(case, units, vault)
 
     commit(_finish)
@@ -122,6 +129,7 @@ def _finish(case: str, uow: UnitOfWork, vault: Vault) -> None:
         return
     passages.remove_older_wordings(case, uow)
     unasked_copies.announce_unasked_copies(case, uow)
+    answered_passages.announce_unchosen(case, uow)
     registers.announce_unpicked_names(case, uow, vault)
     # In this transaction, so that a linked case's change is either copied here or copies itself.
     registers.copy_changed_registers(case, uow, vault)

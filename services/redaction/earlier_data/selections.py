@@ -15,7 +15,7 @@ from services.redaction.domain.passages.selections import (
 )
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Edition, Item, Review
-from services.redaction.handlers.approving.passages.unasked_copies import find_asked
+from services.redaction.handlers.approving.passages.unasked_copies import list_asked
 from services.redaction.handlers.documents.case_files import SEARCHER, pass_over
 from services.redaction.handlers.documents.papers.own_papers import is_paper
 from services.redaction.handlers.documents.reviews import open_reading
@@ -75,7 +75,7 @@ def _shows_unasked(
     item, audience = uow.get(Item, edition.item), Audience.parse(edition.audience)
     with pass_over(item), ignore_destroyed_key():
         reading = open_reading(item, case.vault, SEARCHER)
-        asked = find_asked(item, reading, audience, uow, for_request=record.for_requester)
+        asked = Covered(list_asked(item, reading, audience, uow, for_request=record.for_requester))
         for passage in list_passages(reading):
             shown = list_pieces(reading.text, passage.ranges, left_out)
             if passage.kind is not PassageKind.PART_NAME and list_pieces(

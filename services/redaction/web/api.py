@@ -6,8 +6,10 @@ from services.redaction.web import documents_api
 from services.redaction.web.desk import Desk
 from services.redaction.web.marks import decisions_api
 from services.redaction.web.names import strangers_api
+from services.redaction.web.papers import changes_api
+from services.redaction.web.passages import api as passages_api
 from services.redaction.web.register import api as register_api
-from services.redaction.web.second_reading import approval_api
+from services.redaction.web.second_reading import approval_api, copies_api
 
 
 def blueprint(desk: Desk) -> Blueprint:
@@ -18,5 +20,8 @@ def blueprint(desk: Desk) -> Blueprint:
     decisions_api.add(api, desk)
     strangers_api.add(api, desk)
     approval_api.add_risks(api, desk)
+    passages_api.add(api, desk)
+    copies_api.add(api, desk)
     approval_api.add_approvals(api, desk)
+    changes_api.add(api, desk)
     return api

@@ -30,6 +30,7 @@ from services.redaction.domain.records import (
     SpotState,
 )
 from services.redaction.domain.register.entries import Register, load_register
+from services.redaction.domain.second_reading.copy_confirmations import is_read_as_copy
 from services.redaction.domain.spans import Category, Reason, Replacement
 from services.redaction.handlers.approving import approvals, second_reading
 from services.redaction.handlers.approving.approved_selections import require_submitted
@@ -524,15 +525,20 @@ class Desk:
     def approve(self, document: str, audiences: Sequence[Audience]) -> list[str]:
         """Approve a document for audiences; their editions are built in the background.
 
-        In a browser, raises Conflict ``copy-unread`` unless she has read the copies themselves.
+        Raises Conflict ``copy-unread`` unless she has read the copies themselves. A program need
+        not have read those of professionals.
         """
         looked = self.look(document, audiences)
-        require_read_for_secrets(document, audiences, self.units, self.vault)
         for relative, selection in looked.selections.items():
             require_submitted(relative, selection)
-            if selection.officers and identity().by_cookie:
-                require_confirmed(self.check_passages(self.open_record(document, relative), looked))
-        copies = self.list_copies(document, audiences) if identity().by_cookie else []
+            require_confirmed(self.check_passages(self.open_record(document, relative), looked))
+        to_read = [
+            audience
+            for audience in audiences
+            if identity().by_cookie or is_read_as_copy(audience, is_paper=False)
+        ]
+        require_read_for_secrets(document, to_read, self.units, self.vault)
+        copies = self.list_copies(document, to_read) if to_read else []
         for copy in copies:
             copy.describe_pages()  # This builds it, which must not happen in a transaction.
         with self._change() as uow:

@@ -36,9 +36,9 @@ def require_read_for_secrets(
 ) -> None:
     """Raise Conflict ``secrets-unread`` if a paper was not read for these audiences' secrets.
 
-    It asks nothing about a record, and nothing of a program, which is shown no page.
+    It asks nothing about a record.
     """
-    if not identity().by_cookie:
+    if not audiences:
         return
     with units() as uow:
         review = uow.get(Review, document)

@@ -53,8 +53,8 @@ def _make_link(review: Review, relative: Audience, selection: Selection) -> Rela
     if may(Action.REDACTION_DECIDE, case):
         address = url_for("redaction.choose_passages", document=review.id, audience=str(relative))
         return RelativesLink(label, state, "Choose passages", address)
-    is_chosen = selection.officers and selection.state is not SelectionState.CHOOSING
-    if is_chosen and review.state is ReviewState.SUBMITTED and may(Action.REDACTION_APPROVE, case):
+    is_ready = selection.is_sent_on and review.state is ReviewState.SUBMITTED
+    if is_ready and may(Action.REDACTION_APPROVE, case):
         address = url_for("redaction.check_passages", document=review.id, audience=str(relative))
         return RelativesLink(label, state, "Check the passages", address)
     return RelativesLink(label, state)

@@ -152,16 +152,23 @@ def add_kind(api: Blueprint, front: Front, kind: Kind) -> None:
             at = case_records.recording(address, actor(), uow, front.desk, subject())
             return [_of_card(one) for one in cards_of(kind, at, asked_about)]
 
+    more: dict[str, fields.Field[Any]] = {"replaces": fields.String(load_default="")}
+    if kind.preview:
+        about = {"description": "The receipt that came with the changes of the copy."}
+        more["receipt"] = fields.String(load_default="", metadata=about)
+
     @api.post(path, endpoint=f"add-{kind.name}")
     @guarded(kind.writes, target=target)
     @api.doc(summary=f"{kind.title}: add a record, or correct the one that it replaces.")
-    @api.arguments(schema_of(kind.name, kind.all_fields, replaces=fields.String(load_default="")))
+    @api.arguments(schema_of(kind.name, kind.all_fields, **more))
     @api.response(201, CaseRecordSchema)
     def record(sent: dict[str, Any], **address: str) -> Any:
         with front.units() as uow:
             at = case_records.recording(address, actor(), uow, front.desk, subject())
-            require_changes_seen(kind, "", at)  # A browser has no way round the pages.
-            made = case_records.add_record(kind, sent, at, replaces=sent["replaces"])
+            seen = require_changes_seen(kind, sent.get("receipt", ""), at)
+            made = case_records.add_record(
+                kind, sent, at, replaces=sent["replaces"], previewed=seen
+            )
             uow.commit()
         return _shown(made, case_records.values_of([made], front.desk)[0])
 

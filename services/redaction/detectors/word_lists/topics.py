@@ -15,4 +15,4 @@ def _compile_topic(name: str) -> re.Pattern[str]:
 
 
 ADULTS, CHILDREN = map(_compile_topic, ("adults", "children"))
-GUARDED, EXPRESSION, CARE = map(_compile_topic, ("guarded", "expression", "care"))
+GUARDED, CARE = map(_compile_topic, ("guarded", "care"))

@@ -20,8 +20,8 @@ class Selection:
 
     Her subject access request has a selection of its own, ``for_request``.
 
-    Once it has ``officers``, her copy holds only what it shows. Without any, passages are chosen by
-    a second reader's answers through the API, and it shows only what an earlier release approved.
+    Once it has ``officers``, her copy holds only what it shows. Without any it cannot be approved,
+    and it has what was approved or answered under an earlier release, for an officer to start from.
     """
 
     id: str
@@ -51,6 +51,11 @@ class Selection:
 
     What it has and ``choices`` leave out was *taken back*.
     """
+
+    @property
+    def is_sent_on(self) -> bool:
+        """Whether an officer has chosen, and has handed her choices to a second reader."""
+        return bool(self.officers) and self.state is not SelectionState.CHOOSING
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,7 +21,7 @@ from services.redaction.domain.second_reading.residual import Risk
 TAKEN_BACK = "taken-back"
 """It begins the ``about`` of a question on a repeat of what was taken back."""
 EARLIER_APPROVAL = "earlier"
-"""It names an approval that noted no ranges: an earlier release's, or one through the API."""
+"""It names an earlier release's approval, which noted no ranges."""
 
 
 def note_approval(selection: Selection) -> Selection:

@@ -57,19 +57,12 @@ class RiskKind(StrEnum):
     ABOUT_BOTH = "about-both"
     PROFESSIONAL = "professional-named"
     NAME_FOUND_LATER = "name-found-later"
-    OTHER_PERSON = "other-person"
-    GUARDED = "sensitive-matter"
-    SUBJECT_UNKNOWN = "subject-unknown"
-    CHILD = "about-a-child"
     MUST_CHANGE = "must-change"
     DATES_UNASKED = "dates-unasked"
 
 
-BY_PARAGRAPH = frozenset({
-    RiskKind.REPORTED, RiskKind.OTHER_PERSON, RiskKind.GUARDED, RiskKind.SUBJECT_UNKNOWN,
-    RiskKind.CHILD, RiskKind.ABOUT_ANOTHER, RiskKind.ABOUT_BOTH,
-})  # fmt: skip
-"""In an agency's record, the questions whose answers choose a passage for a relative."""
+ABOUT_SENTENCES = frozenset({RiskKind.REPORTED, RiskKind.ABOUT_ANOTHER, RiskKind.ABOUT_BOTH})
+"""The questions about whose words a whole sentence gives, or whom it is about."""
 DOUBTS = frozenset({RiskKind.LIKE_WITHHELD, RiskKind.INFORMANT, RiskKind.NAME_FOUND_LATER})
 """Guesses. Among passages that an officer chose, confirming the page that shows one answers it."""
 
@@ -105,10 +98,6 @@ class Risk:
     page: int = 0
     shown_as: str = ""
     about: tuple[str, ...] = ()
-    chooses: tuple[tuple[int, int], ...] = ()
-    """For a passage of a record, the words and pictures that an answer shows to the relative."""
-    scopes: tuple[str, ...] = ()
-    """The settings that such a passage has. Its answer holds wherever it has one of them again."""
     is_quotation: bool = False
     """For a likeness of a secret, whether it repeats some of the secret word for word."""
     is_about_typed: bool = False
@@ -314,8 +303,14 @@ def _order(risk: Risk) -> tuple[int, tuple[tuple[int, int], ...]]:
 def make_risk(item: str, kind: RiskKind, places: Iterable[tuple[int, int]]) -> Risk:
     """A risk whose id follows from its file, its kind and its places."""
     ordered = tuple(sorted(set(places)))
-    named = canonical({"item": item, "kind": str(kind), "places": [list(p) for p in ordered]})
-    return Risk(hashlib.sha256(named).hexdigest()[:24], item, kind, ordered)
+    return Risk(name_risk(item, kind, ordered), item, kind, ordered)
+
+
+def name_risk(item: str, kind: str, places: Iterable[tuple[int, int]]) -> str:
+    """Return the id of a risk."""
+    ordered = [list(place) for place in sorted(set(places))]
+    named = canonical({"item": item, "kind": str(kind), "places": ordered})
+    return hashlib.sha256(named).hexdigest()[:24]
 
 
 # --- what can be seen -----------------------------------------------------------------------------

@@ -1,14 +1,13 @@
-"""Guesses what a record's passages are about, and finds the names of other people in them.
+"""Finds the pictures in a record's passages, and the other people whom they mention.
 
-A guess gives a passage its kind in the API. The screens show no guess, because nearly every passage
-has one. This module does no I/O.
+The screens show no guess about who is mentioned, because nearly every passage has one. But if a new
+register changes it, people must look at the passage again. This module does no I/O.
 """
 
 import re
 from collections.abc import Iterator, Sequence
 from enum import StrEnum
 
-from services.redaction.detectors.word_lists import topics
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.marks.decisions import span_of
 from services.redaction.domain.names.labels import Labeller
@@ -21,13 +20,9 @@ from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Span
 from services.redaction.engine.passages.paragraph_people import RecordPeople, Who
-from services.redaction.engine.passages.reported_speech import ATTRIBUTED, SPEECH
 from services.redaction.engine.passages.staff_in_tables import mark_staff
 from shared.domain.copies.audience import Audience
-from shared.text.sentences import split_sentences
 
-_FIRST_PERSON = re.compile(r"\b(?:I|[Mm][Yy]|[Mm][Ee])\b(?!\.\w)")
-_QUOTATION_MARK = re.compile(r"[\"\u201c\u201d\u2018]|(?<!\w)'\w")
 _PICTURE_NOTE = re.compile(r"\[(?:picture(?! left out)|diagram|drawing)")
 
 
@@ -36,16 +31,10 @@ class Hint(StrEnum):
 
     OTHER_PERSON = "other-person"
     OTHER_CHILD = "other-child"
-    CHILDS_WORDS = "childs-words"
-    FIRST_PERSON = "first-person"
     PICTURE = "picture"
-    GUARDED = "guarded"
-    HEADING = "heading"
     PARTLY_WITHHELD = "partly-withheld"
     LIKE_SECRET = "like-secret"  # noqa: S105 - no password
     REPEAT = "repeat"
-    AFTER_LEFT_OUT = "after-left-out"
-    WITHOUT_HEADING = "without-heading"
 
 
 STOPS = frozenset({Hint.PARTLY_WITHHELD, Hint.LIKE_SECRET, Hint.REPEAT, Hint.PICTURE})
@@ -59,17 +48,9 @@ def list_hints(
     register: Register,
     labeller: Labeller,
 ) -> tuple[frozenset[Hint], ...]:
-    """Return the hints that follow from the words of each passage, and of the headings above it."""
+    """Return the hints that follow from the words of each passage."""
     finder = _HintFinder(reading, label_marks(reading, marks, register, labeller), reader, register)
-    own_hints = [frozenset(finder.list_hints(passage)) for passage in passages]
-    hints = []
-    for passage, own in zip(passages, own_hints, strict=True):
-        is_heading_hinted = any(own_hints[heading] for heading in passage.headings)
-        if is_heading_hinted and passage.kind is PassageKind.BODY:
-            hints.append(own | {Hint.HEADING})
-        else:
-            hints.append(own)
-    return tuple(hints)
+    return tuple(frozenset(finder.list_hints(passage)) for passage in passages)
 
 
 def list_other_names(
@@ -103,7 +84,6 @@ class _HintFinder:
     def __init__(
         self, reading: Reading, spans: Sequence[Span], reader: Audience, register: Register
     ) -> None:
-        self._text = reading.text
         self._people = RecordPeople(reading.text, spans, reader, register)
         self._names = Covered((span.start, span.end) for span in spans if span.category in PEOPLE)
         self._other_children = Covered(
@@ -119,37 +99,16 @@ class _HintFinder:
             return
         if passage.pictures:
             yield Hint.PICTURE
-        is_child_mentioned = False
         for start, end in passage.text_ranges:
             mentioned = self._people.list_between(start, end)
-            is_child_mentioned |= Who.HER_CHILD in mentioned
             # A column's heading, such as "Student", means whoever each row names.
             is_column_heading = passage.blocks[0].header and not self._names.touches(start, end)
             if Who.OTHER in mentioned and not is_column_heading:
                 yield Hint.OTHER_PERSON
             elif self._other_children.touches(start, end):
                 yield Hint.OTHER_CHILD
-            if is_child_mentioned and self._may_give_childs_words(start, end):
-                yield Hint.CHILDS_WORDS
-            if _FIRST_PERSON.search(self._text, start, end):
-                yield Hint.FIRST_PERSON
             if self._pictures.touches(start, end):
                 yield Hint.PICTURE
-            if topics.GUARDED.search(self._text, start, end):
-                yield Hint.GUARDED
-
-    def _may_give_childs_words(self, start: int, end: int) -> bool:
-        """Return whether something is quoted or said, and not plainly by an adult."""
-        text = self._text
-        if _QUOTATION_MARK.search(text, start, end):
-            return True
-        for first, last in split_sentences(text, start, end):
-            for pattern in (SPEECH, ATTRIBUTED, topics.EXPRESSION):
-                for sign in pattern.finditer(text, first, last):
-                    speakers = self._people.list_between(first, sign.start())
-                    if not speakers or Who.HER_CHILD in speakers:
-                        return True
-        return False
 
 
 def _is_other_child(span: Span, reader: Audience, register: Register) -> bool:

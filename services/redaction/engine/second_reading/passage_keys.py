@@ -16,7 +16,7 @@ from services.redaction.domain.passages.taking_back import get_shared_key
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.second_reading.file_sentences import split_paragraph
-from services.redaction.domain.second_reading.residual import BY_PARAGRAPH, Risk, RiskKind
+from services.redaction.domain.second_reading.residual import ABOUT_SENTENCES, Risk, RiskKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.domain.withholding.withheld import TO_THE_END
 from services.redaction.engine.passages.reported_speech import Range
@@ -50,15 +50,11 @@ class FilePassages:
     def list_keys(self, risk: Risk, reader: str, made: Sequence[Replacement]) -> tuple[str, ...]:
         """A key for each place of a question, for a ``reader`` whose copy writes ``made``.
 
-        A question about a whole file, which may have no words, shares its key with no other. A
-        passage of a record has a key for each of its ``scopes`` instead.
+        A question about a whole file, which may have no words, shares its key with no other.
         """
         if shared_key := get_shared_key(risk):
             # One answer covers a sentence that was taken back, whatever stands around it.
             return (shared_key,) * len(risk.places)
-        if risk.chooses:
-            words = [" ".join(apply_within(self._text, made, *at).split()) for at in risk.places]
-            return tuple(_derive_key(self._salt, reader, risk.kind, words, s) for s in risk.scopes)
         if risk.kind is RiskKind.WITHHELD_ELSEWHERE:
             made = ()  # the recipient reads "[Withheld]"; the question is about what that hides
         read = [
@@ -89,5 +85,5 @@ class FilePassages:
         pronoun = _PRONOUN.search(self._text, first, last)
         before = bisect_left(self._people, (first,))
         named = bisect_left(self._people, (pronoun.start() if pronoun else last,)) > before
-        unnamed = not named and (pronoun or kind in BY_PARAGRAPH)
+        unnamed = not named and (pronoun or kind in ABOUT_SENTENCES)
         return self._people[before - 1][1] if unnamed and before else ""

@@ -31,7 +31,10 @@ from services.redaction.domain.second_reading.records import (
     Why,
 )
 from services.redaction.domain.second_reading.residual import RiskKind
-from services.redaction.handlers.approving.approved_selections import approve_selections
+from services.redaction.handlers.approving.approved_selections import (
+    approve_selections,
+    require_no_inner_record,
+)
 from services.redaction.handlers.approving.board.told_work import tell_intake, tell_officers
 from services.redaction.handlers.approving.board.waiting_work import announce_sent_back
 from services.redaction.handlers.approving.board.work_queue import Stage, work_on
@@ -214,7 +217,7 @@ def approve(
 
     Raises Refused ``own-work`` for whoever decided or submitted any of it, Conflict when the
     document is not submitted, when its main file is held back, when a residual risk of an audience
-    has no answer, while an officer is choosing a relative's passages, while a near copy of the
+    has no answer, until an officer has sent on a relative's passages, while a near copy of the
     document shows what is taken out here, and for a letter to another relative. Approving the same
     decisions twice changes nothing, except that an edition that was stopped is tried again.
     Editions by earlier decisions are withdrawn at once: they may show what was taken out since.
@@ -235,6 +238,7 @@ def approve(
         )
     require_still_checked(review, uow)
     approve_selections(review, audiences, clearance.selections, person, uow)
+    require_no_inner_record(clearance.given_inner_records)
     answers = require_clear(clearance, audiences, uow)
     require_read(uow)
     was_sent_on_anew = bool(uow.count(Approval, id=document, stands=False))

@@ -1,6 +1,6 @@
 """What approving a record for a relative asks of the passages that were chosen for her."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from services.redaction.domain.marks.decisions import require_other_person
@@ -45,8 +45,8 @@ def approve_selections(
 ) -> None:
     """Note that these relatives' passages are approved.
 
-    Raises Conflict ``review-changed``, or ``passages-not-submitted`` while an officer is choosing;
-    Refused ``own-work`` for whoever chose.
+    Raises Conflict ``review-changed``, or ``passages-not-submitted`` until an officer has sent them
+    on; Refused ``own-work`` for whoever chose.
     """
     for relative, selection in load_selections(review, audiences, uow).items():
         require_submitted(relative, selection)
@@ -60,20 +60,37 @@ def approve_selections(
             raise Conflict(
                 "review-changed", "The chosen passages have changed. Look at them again."
             )
+        # Two people have now read all that it shows, so nothing in it is unasked.
         approved = replace(
-            note_approval(selection), state=SelectionState.APPROVED, choices_before=None
+            note_approval(selection),
+            state=SelectionState.APPROVED,
+            choices_before=None,
+            has_unasked=False,
         )
-        if selection.officers:
-            # Two people have now read all that it shows.
-            approved = replace(approved, has_unasked=False)
         store_selection(approved, uow)
 
 
 def require_submitted(relative: Audience, selection: Selection) -> None:
-    """Raise Conflict ``passages-not-submitted`` while an officer is choosing."""
-    if selection.officers and selection.state is SelectionState.CHOOSING:
+    """Raise Conflict ``passages-not-submitted`` unless an officer has sent her passages on."""
+    if selection.is_sent_on:
+        return
+    doing = "is still choosing" if selection.officers else "has yet to choose"
+    raise Conflict(
+        "passages-not-submitted",
+        f"An officer {doing} the passages for {relative.label}. "
+        "You can approve the document for the other recipients now.",
+    )
+
+
+def require_no_inner_record(relatives: Sequence[Audience]) -> None:
+    """Raise Conflict ``passages-not-submitted`` if relatives would get a record inside a paper.
+
+    Passages are chosen only in a record that is a document of its own.
+    """
+    if relatives:
         raise Conflict(
             "passages-not-submitted",
-            f"An officer is still choosing the passages for {relative.label}. "
-            "You can approve the document for the other recipients now.",
+            "This document has another file inside it, in which nobody can choose the passages for "
+            f"{relatives[0].label}. Withhold that file from them. If they should read it, have it "
+            "uploaded as a record of its own.",
         )

@@ -1,4 +1,4 @@
-"""A second reader's reading of the copies themselves, which an approval in a browser needs.
+"""A second reader's reading of the copies themselves, which an approval needs.
 
 ``require_read`` is the one check: no copy may show anything that she has not confirmed.
 """

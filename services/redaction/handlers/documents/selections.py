@@ -23,9 +23,8 @@ from services.redaction.domain.passages.selections import (
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.reading.reader_notes import list_pictures
-from services.redaction.domain.records import Item, Review, RiskAnswer
+from services.redaction.domain.records import Item, Review
 from services.redaction.domain.register.entries import Register
-from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
 from services.redaction.domain.spans import Replacement
 from services.redaction.domain.withholding.withheld import Passage, add_unchosen, is_asked_afresh
 from services.redaction.editions.pages.closing_pages import list_comment_blocks
@@ -85,18 +84,6 @@ def store_selection(selection: Selection, uow: UnitOfWork) -> None:
         uow.save(selection)
     else:
         uow.add(selection)
-
-
-def list_answered_passages(review: Review, audience: Audience, uow: UnitOfWork) -> set[str]:
-    """Return the ids of the questions about passages that were answered for a relative."""
-    answers = uow.tally(
-        RiskAnswer,
-        ("risk", "kind"),
-        document=review.id,
-        version=review.version,
-        audience=str(audience),
-    )
-    return {risk for risk, kind in answers if kind in BY_PARAGRAPH}
 
 
 def hash_selections(
@@ -253,7 +240,7 @@ def _list_file_choices(
     item: Item, audience: Audience, selections: Sequence[Selection]
 ) -> list[FileChoices]:
     if not selections:
-        # No officer has chosen. Every passage is then a question, which approval waits for.
+        # No officer has chosen. Nobody can approve this, but earlier releases made such copies.
         return [FileChoices.all_but(Covered(()))]
     every = []
     for selection in selections:

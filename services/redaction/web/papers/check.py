@@ -511,7 +511,7 @@ def _render(paper: _Paper, form: Form) -> str:
     # Until every line is answered, only the questions about secrets and speech are sure to stay.
     others = [
         question
-        for question in release.without_passages(looked).risks
+        for question in looked.risks
         if question not in own
         if is_sent_on or question.risk.source or question.risk.kind is RiskKind.REPORTED
     ]

@@ -1,6 +1,7 @@
 """The pages that show how a copy of one of the partnership's papers differs from its source."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from urllib.parse import urlencode
 
 from flask import Blueprint, render_template, request
@@ -59,24 +60,42 @@ def add(pages: Blueprint, desk: Desk) -> None:
     @pages.get("/documents/<document>/public-changes")
     @guarded(Action.CASE_MANAGE, desk.find_target)
     def show_public_changes(document: str) -> str:
-        edition = _find_previewed_copy(desk, document)
-        copy_pages = _read_copy(desk, edition)
-        item = _find_file_with_names(desk, document)
-        rows = None
-        dropped: list[str] = []
-        if item is not None and item.id == edition.item:
-            rows = _quote_approved_changes(desk, item, edition, copy_pages)
-            dropped = list_dropped(desk, item, _PUBLIC)
-        receipt = make_receipt(Shown.CHANGES, edition.case, edition.id, desk.vault)
-        query = urlencode({"receipt": receipt})
+        changes = describe_public_changes(desk, document, request.args.get("receipt", ""))
+        query = urlencode({"receipt": changes.receipt})
         return render_template(
             "redaction/public_changes.html",
-            edition=edition,
-            rows=rows,
-            dropped=dropped,
-            copy_pages=copy_pages,
-            publish_form=f"/cases/{edition.case}/publishing?{query}#publication",
+            edition=changes.edition,
+            rows=changes.rows,
+            dropped=changes.dropped,
+            copy_pages=changes.copy_pages,
+            publish_form=f"/cases/{changes.edition.case}/publishing?{query}#publication",
         )
+
+
+@dataclass(frozen=True, slots=True)
+class PublicChanges:
+    """What the manager is shown of a copy before she publishes it, and the receipt for that."""
+
+    edition: Edition
+    copy_pages: Sequence[Page]
+    rows: list[list[_Quote]] | None
+    """None if she may not read the author's words."""
+    dropped: Sequence[str]
+    receipt: str
+
+
+def describe_public_changes(desk: Desk, document: str, preview_receipt: str) -> PublicChanges:
+    """Return the changes of the copy that she previewed. Raises Conflict ``copy-not-previewed``."""
+    edition = _find_previewed_copy(desk, document, preview_receipt)
+    copy_pages = _read_copy(desk, edition)
+    item = _find_file_with_names(desk, document)
+    rows = None
+    dropped: list[str] = []
+    if item is not None and item.id == edition.item:
+        rows = _quote_approved_changes(desk, item, edition, copy_pages)
+        dropped = list_dropped(desk, item, _PUBLIC)
+    receipt = make_receipt(Shown.CHANGES, edition.case, edition.id, desk.vault)
+    return PublicChanges(edition, copy_pages, rows, dropped, receipt)
 
 
 def _list_changes(
@@ -96,12 +115,11 @@ def _find_file_with_names(desk: Desk, document: str) -> Item | None:
     return offer.item if offer.view is reader.View.NAMES else None
 
 
-def _find_previewed_copy(desk: Desk, document: str) -> Edition:
+def _find_previewed_copy(desk: Desk, document: str, receipt: str) -> Edition:
     """Return the public's copy that the present person has previewed, if it is still valid.
 
     Only intake knows whether a copy is on hold, so none opens here without the preview's receipt.
     """
-    receipt = request.args.get("receipt", "")
     with desk.units() as uow:
         editions = uow.find(
             Edition, document=document, audience=str(_PUBLIC), state=EditionState.PROVED

@@ -1,7 +1,7 @@
 """The second reader's page for a relative's copy of a record: the copy beside its source."""
 
 import textwrap
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
 from typing import Any
@@ -31,6 +31,7 @@ from services.redaction.handlers.approving.passages.relatives_record import (
 )
 from services.redaction.handlers.approving.passages.stops import list_stops_in
 from services.redaction.handlers.approving.questions.clearance import Answered
+from services.redaction.handlers.building.copy_reading import CopyToRead
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.recipients.record_dates import apply_to_file
 from services.redaction.handlers.rules.case_rules import load_kept_marks
@@ -62,7 +63,7 @@ _READERS = {"you": "You", "another": "Another second reader"}
 
 
 @dataclass(frozen=True, slots=True)
-class _Row:
+class Row:
     """A passage of the source, with what is said beside it."""
 
     source: record_pages.ShownPassage
@@ -95,7 +96,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
         record = record_pages.open_record(desk, document)
         checking.require_second_reader(record, identity().actor)
         try:
-            record_pages.require_unchanged(record)
+            record_pages.require_unchanged(record, request.form.get("version", ""))
             return _decide(desk, record)
         except (Conflict, Invalid) as error:
             status = 409 if isinstance(error, Conflict) else 422
@@ -122,16 +123,14 @@ def _decide(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     if action not in {"leave-out", "leave-out-parts"}:
         record_pages.require_no_ticks()
     if action == "confirm":
-        return _share_none(desk, record) if _is_empty(record) else _confirm(desk, record)
+        return _share_none(desk, record) if checking.is_empty(record) else _confirm(desk, record)
     left_out: list[Choice] = []
     with desk.units() as uow:
         changes = choosing.Changes(record, identity().actor, uow)
         if action == "leave-out":
             position = record.find_position(position_id)
             reason = LEFT_OUT if position.is_heading else request.form.get("reason", "")
-            left_out = choosing.leave_out(position, choosing.check_reason(record, reason))
-            changes.leave_out_more(left_out)
-            checking.note_left_out(changes, position)
+            left_out = checking.leave_out(changes, position, choosing.check_reason(record, reason))
         elif action == "leave-out-parts":
             position = record.find_position(position_id)
             verdict = choosing.check_reason(record, request.form.get("reason", ""))
@@ -157,11 +156,6 @@ def _list_ticked(position: Position) -> list[tuple[int, int]]:
     ticked = request.form.getlist("part")
     parts = checking.list_shown_parts(position)
     return [(start, end) for start, end in parts if str(start) in ticked]
-
-
-def _is_empty(record: RelativesRecord) -> bool:
-    """Return whether there is no copy to approve. A requester gets one even if it shows nothing."""
-    return not record.for_request and not choosing.has_anything_shown(record)
 
 
 def _share_none(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
@@ -240,7 +234,7 @@ def _render(desk: Desk, record: RelativesRecord, problem: str = "") -> str:
         version=record_pages.hash_choices(record),
         problem=problem,
         is_ready=is_ready,
-        is_empty=_is_empty(record),
+        is_empty=checking.is_empty(record),
         is_own_work=is_own_work,
         can_undo=record.selection.choices_before is not None
         and record.selection.changed_by == person,
@@ -299,7 +293,7 @@ def _describe_screen(desk: Desk, record: RelativesRecord) -> dict[str, Any]:
     }
 
 
-def _describe_current(rows: Sequence[_Row], wanted: str) -> dict[str, Any]:
+def _describe_current(rows: Sequence[Row], wanted: str) -> dict[str, Any]:
     """Return the passage that she has gone to, if any, and its neighbours in the copy."""
     ids = [row.source.position.id for row in rows]
     if wanted in ids:
@@ -347,6 +341,28 @@ def _list_printed_pages(screen: CheckingScreen) -> dict[int, Page]:
     return {page.number: page for page in printed if page.number in screen.numbers}
 
 
+def list_rows_beside(
+    desk: Desk, check: checking.Checking, pages: Mapping[CopyToRead, Collection[int]]
+) -> Iterator[Row]:
+    """Yield the passages on some pages of a copy, and any others that she has yet to confirm."""
+    record = check.record
+    wanted = {position.id for position in check.list_unconfirmed_passages()}
+    copies = [copy for copy in pages if record.audience in copy.audiences]
+    for screen in list_screens(check, copies):
+        if screen.copy and set(screen.numbers).intersection(pages[screen.copy]):
+            wanted.update(position.id for position in filter(check.needs_check, screen.positions))
+
+    for file in record.files:
+        positions = [
+            position
+            for position in record.positions
+            if position.file is file and position.id in wanted
+        ]
+        if positions:
+            screen = CheckingScreen("", None, [], positions)
+            yield from _list_rows(desk, check, screen, _list_remarks(desk, record, file))
+
+
 def _list_remarks(desk: Desk, record: RelativesRecord, file: RecordFile) -> list[Risk]:
     """Return what is pointed out in her copy of a file, without being a question."""
     with desk.units() as uow:
@@ -370,7 +386,7 @@ def _list_remarks(desk: Desk, record: RelativesRecord, file: RecordFile) -> list
 
 def _list_rows(
     desk: Desk, check: checking.Checking, screen: CheckingScreen, remarks: Sequence[Risk]
-) -> Iterator[_Row]:
+) -> Iterator[Row]:
     record = check.record
     said: set[str] = set()
     quoted: set[str] = set()
@@ -397,7 +413,7 @@ def _list_rows(
         # A heading has a row of its own here, at which its stops stand.
         stops = list_stops_in(record, position, is_in_heading=False) if is_in_copy else []
         source = record_pages.describe_passage(record, position)
-        yield _Row(
+        yield Row(
             source=source,
             stops=_shorten_repeats(record_pages.describe_stops(desk, record, stops), quoted),
             notes=list(dict.fromkeys(notes)),

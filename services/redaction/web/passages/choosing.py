@@ -51,7 +51,6 @@ from services.redaction.web.passages import record_pages
 from services.redaction.web.withholding.withhold import Chosen, name_file, withhold_all
 from shared.domain.access.policy import Action, Role
 from shared.domain.errors import Conflict, Invalid
-from shared.ports.vault import Actor
 from shared.web.access.guard import guarded, identity
 
 Range = tuple[int, int]
@@ -76,7 +75,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
         record = _open(desk, document)
         at = request.form.get("at", "")
         try:
-            record_pages.require_unchanged(record)
+            record_pages.require_unchanged(record, request.form.get("version", ""))
             action, _, _ = request.form.get("do", "").partition(":")
             if action not in _DECIDING_TICKED_PARTS:
                 record_pages.require_no_ticks()
@@ -92,7 +91,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
 
 def _open(desk: Desk, document: str) -> RelativesRecord:
     record = record_pages.open_record(desk, document)
-    add_first_choices(record, Actor(identity().actor, "review"))
+    add_first_choices(record)
     return record
 
 

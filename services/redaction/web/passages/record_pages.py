@@ -61,12 +61,16 @@ _GONE = frozenset({PassageState.LEFT_OUT, PassageState.WITHHELD})
 REASON_WORDS = {reason: REASONS[reason] for reason in REASONS_TO_LEAVE_OUT}
 
 
-def open_record(desk: Desk, document: str) -> RelativesRecord:
-    """Return the record for the relative in the address. Raises Invalid ``audience-unknown``."""
+def open_record(desk: Desk, document: str, audience: str = "") -> RelativesRecord:
+    """Return the record for a relative, or else for the one in the address.
+
+    Raises Invalid ``audience-unknown``.
+    """
     family = {
         str(relative): relative for relative in desk.family(desk.document_target(document).case)
     }
-    relative: Audience | None = family.get(request.args.get("audience") or next(iter(family), ""))
+    wanted = audience or request.args.get("audience") or next(iter(family), "")
+    relative: Audience | None = family.get(wanted)
     if relative is None or desk.addressee(document) not in {"", str(relative)}:
         raise Invalid("audience-unknown", "Choose a relative who is on the register.")
     return desk.open_record(document, relative)
@@ -78,9 +82,9 @@ def hash_choices(record: RelativesRecord) -> str:
     return derive_id(selection.id, selection.choices, str(selection.state))
 
 
-def require_unchanged(record: RelativesRecord) -> None:
-    """Raise Conflict ``passages-changed`` if the form was made from other choices."""
-    if request.form.get("version") != hash_choices(record):
+def require_unchanged(record: RelativesRecord, version: str) -> None:
+    """Raise Conflict ``passages-changed`` if ``version`` is that of other choices."""
+    if version != hash_choices(record):
         raise Conflict(
             "passages-changed",
             "Your choice was not saved, because the passages changed after you opened this page. "

@@ -14,7 +14,6 @@ from flask import Blueprint, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain.papers.authorship import PARTNERSHIP
-from services.redaction.domain.passages.selection_records import SelectionState
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.records import UNDER_REVIEW, Review, ReviewState
 from services.redaction.domain.second_reading.records import NamedPlace
@@ -25,7 +24,6 @@ from services.redaction.handlers.approving.second_reading import Change, Copies
 from services.redaction.handlers.deciding.marks.page_views import unseen
 from services.redaction.handlers.documents.papers.own_papers import is_paper
 from services.redaction.handlers.documents.recipients.choices import list_chosen
-from services.redaction.handlers.documents.selections import list_answered_passages
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.named import (
@@ -306,25 +304,13 @@ def _page(
 def _look_for_ticked(desk: Desk, review: Review, offered: list[str]) -> tuple[Clearance, set[str]]:
     """Return the questions for the ticked recipients, and the relatives who cannot be ticked here.
 
-    A relative's copy of a record is checked on a page of its own. She can be ticked only if all her
-    passages were chosen through the API or under an earlier release.
+    A relative's copy of a record is checked on a page of its own.
     """
     with desk.units() as uow:
-        selections = load_selections(review, map(Audience.parse, offered), uow)
-        answered = [reader for reader in selections if list_answered_passages(review, reader, uow)]
-    apart = set()
-    for relative, selection in selections.items():
-        may_be_chosen = selection.state is SelectionState.APPROVED or relative in answered
-        if selection.officers or not may_be_chosen:
-            apart.add(str(relative))
-
+        apart = set(map(str, load_selections(review, map(Audience.parse, offered), uow)))
     wanted = _ticked(desk, review)
     ticked = [Audience.parse(text) for text in offered if text in wanted and text not in apart]
-    looked = desk.look(review.id, ticked)
-    if awaiting := looked.list_awaiting_choice():
-        apart.update(map(str, awaiting))
-        looked = desk.look(review.id, [reader for reader in ticked if reader not in awaiting])
-    return release.without_passages(looked), apart
+    return desk.look(review.id, ticked), apart
 
 
 def _typed(*, saved: bool) -> dict[str, str | list[str]]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import request, url_for
 
@@ -118,24 +118,40 @@ def describe_next_pages(desk: Desk, document: str, audiences: Sequence[Audience]
 
 def _describe_next_pages(desk: Desk, copies: Sequence[CopyToRead]) -> PagesToRead:
     has_several_files = len({copy.item.id for copy in copies}) > 1
-    parts, room, pages_left, is_second_look = [], _PAGES_AT_ONCE, 0, False
+    following = find_next_pages(desk, copies)
+    parts = [
+        describe_part(copy, numbers, with_file_name=has_several_files)
+        for copy, numbers in following.numbers.items()
+    ]
+    return PagesToRead(parts, following.pages_left, following.is_second_look)
+
+
+class NextPages(NamedTuple):
+    """The ``numbers`` of the pages to show of each copy. The rest is as in ``PagesToRead``."""
+
+    numbers: dict[CopyToRead, list[int]]
+    pages_left: int
+    is_second_look: bool
+
+
+def find_next_pages(desk: Desk, copies: Sequence[CopyToRead]) -> NextPages:
+    """Return the next few pages of some copies that she has yet to confirm."""
+    numbers: dict[CopyToRead, list[int]] = {}
+    room, pages_left, is_second_look = _PAGES_AT_ONCE, 0, False
     for copy in copies:
         with_contents = list_with_contents(copy)
         with desk.units() as uow:
             unconfirmed = set(copy.list_unconfirmed(uow))
         is_second_look = is_second_look or unconfirmed != with_contents
-        numbers: list[int] = []
         for run in group_pages(copy, with_contents):
             if unconfirmed.isdisjoint(run):
                 continue
             if room > 0:
-                numbers += run
+                numbers.setdefault(copy, []).extend(run)
                 room -= len(run)
             else:
                 pages_left += len(run)
-        if numbers:
-            parts.append(describe_part(copy, numbers, with_file_name=has_several_files))
-    return PagesToRead(parts, pages_left, is_second_look)
+    return NextPages(numbers, pages_left, is_second_look)
 
 
 def describe_all_pages(desk: Desk, document: str, audiences: Sequence[Audience]) -> PagesToRead:

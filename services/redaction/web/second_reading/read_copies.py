@@ -1,7 +1,6 @@
 """The page on which a second reader reads a record's copies themselves, and then approves them.
 
-It is for the public, and for a relative whose passages a program chose. A paper, and the passages
-that an officer chose, show their copies on their own pages.
+It is for the public. A paper, and a relative's passages, show their copies on their own pages.
 """
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for

@@ -18,7 +18,7 @@ from werkzeug.wrappers import Response as Redirect
 from services.redaction.domain.marks.decisions import require_other_person
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.records import ReviewState, RiskAnswer
-from services.redaction.domain.second_reading.residual import BY_PARAGRAPH, Answer, RiskKind
+from services.redaction.domain.second_reading.residual import ABOUT_SENTENCES, Answer, RiskKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.domain.withholding.withheld import REASONS, TO_THE_END
 from services.redaction.handlers.approving.questions.asked_risks import AskedRisk
@@ -70,15 +70,11 @@ RISKS = {
     RiskKind.NAME_FOUND_LATER: (
         "This may be a name, a number or a birth, and no officer was asked about it"
     ),
-    RiskKind.OTHER_PERSON: "This mentions another private person",
-    RiskKind.GUARDED: "This may tell of parentage, a placement, the police or who reported",
-    RiskKind.SUBJECT_UNKNOWN: "It is not clear who this is about",
     RiskKind.MUST_CHANGE: "The day of a birth, a death or the incident must be reworded",
     RiskKind.DATES_UNASKED: (
         "The officer must check the dates for this recipient. Choose them as a recipient, then "
         "send the document back"
     ),
-    RiskKind.CHILD: "This may be more than a child's ordinary care",
 }
 _WHOLE_FILE = {
     RiskKind.WITHHELD_ELSEWHERE: "A withheld file is repeated",
@@ -183,14 +179,6 @@ def _asked() -> list[Audience]:
     return [Audience.parse(text) for text in request.args.getlist("audience")[:50]]
 
 
-def without_passages(looked: Clearance) -> Clearance:
-    """Return the questions that pages ask. In a browser, only officers choose passages."""
-    if not looked.selections:
-        return looked
-    risks = [question for question in looked.risks if question.risk.kind not in BY_PARAGRAPH]
-    return replace(looked, risks=tuple(risks))
-
-
 def save_answers(desk: Desk, document: str, audiences: Sequence[Audience]) -> Form:
     """Withhold and answer what the posted questions say; with errors, nothing of it is kept.
 
@@ -205,7 +193,7 @@ def save_answers(desk: Desk, document: str, audiences: Sequence[Audience]) -> Fo
 
 def apply_answers(desk: Desk, document: str, audiences: Sequence[Audience]) -> tuple[Form, str]:
     """The same without a banner: the form and, if it has no error, how far withholding reached."""
-    looked = without_passages(desk.look(document, audiences))
+    looked = desk.look(document, audiences)
     typed: dict[str, Any] = {name: value.strip() for name, value in request.form.items()}
     errors: dict[str, str] = {}
     chosen, given = [], []
@@ -358,15 +346,16 @@ def _show_group(key: str, risks: Sequence[AskedRisk], shown: Sequence[ShownRisk]
 
 def is_passage(one: ShownRisk) -> bool:
     """Whether a question is about a passage that can be withheld in place of an answer."""
-    return bool(one.asked.risk.source) or one.asked.risk.kind in BY_PARAGRAPH
+    return bool(one.asked.risk.source) or one.asked.risk.kind in ABOUT_SENTENCES
 
 
 def _page(desk: Desk, document: str, form: Form) -> str:
     audiences = _asked()
     sight = desk.sight(document)
     looked = desk.look(document, audiences)
-    awaiting_choice = looked.list_awaiting_choice()
-    looked = without_passages(looked)
+    awaiting_choice = [
+        relative for relative, selection in looked.selections.items() if not selection.officers
+    ]
     case = Target(case=sight.review.case)
     open_now = sight.review.state is ReviewState.SUBMITTED
     own_work = identity().actor in desk.authors(document)

@@ -205,9 +205,9 @@ def _sort_relatives(
 ) -> tuple[dict[str, list[str]], dict[str, list[str]]]:
     """Return, by record, the relatives whose passages are to be chosen, and to be checked."""
     to_choose, to_check = defaultdict(list), defaultdict(list)
-    columns = ("document", "version", "audience", "for_request", "state")
+    columns = ("document", "version", "audience", "for_request", "state", "officers")
     stored = uow.tally(Selection, columns, document=[review.id for review in reviews])
-    states = {tuple(key): state for *key, state in stored}
+    states = {tuple(key): (state, officers) for *key, state, officers in stored}
     requesters = set(map(str, list_requesters(recipients.case, uow)))
     for review in reviews:
         if is_paper_for(review, recipients.get_title(review.id).purpose):
@@ -216,10 +216,12 @@ def _sort_relatives(
             if not audience.startswith(AudienceKind.FAMILY):
                 continue
             is_requester = audience in requesters
-            state = states.get((review.id, review.version, audience, is_requester))
+            key = (review.id, review.version, audience, is_requester)
+            state, officers = states.get(key, (None, ()))
             # The copy that she has as a relative does not answer her subject access request.
-            lacks_copy = is_requester or audience in copies[review.id].missing
-            is_not_begun = state is None and lacks_copy
+            lacks_copy = audience in copies[review.id].missing or (is_requester and state is None)
+            # What an earlier release approved without an officer is not approved again without one.
+            is_not_begun = lacks_copy and not officers
             if is_not_begun or state == SelectionState.CHOOSING:
                 to_choose[review.id].append(audience)
             elif state == SelectionState.SUBMITTED:

@@ -21,7 +21,11 @@ from services.redaction.handlers.approving.board.waiting_work import (
     announce_newly_waiting,
 )
 from services.redaction.handlers.approving.board.work_queue import list_case_work
-from services.redaction.handlers.approving.passages.choosing import Changes, choose
+from services.redaction.handlers.approving.passages.choosing import (
+    Changes,
+    choose,
+    has_anything_shown,
+)
 from services.redaction.handlers.approving.passages.relatives_record import (
     PassageState,
     Position,
@@ -53,13 +57,23 @@ class Checking:
 
     def list_pages(self) -> list[list[Position]]:
         """Return the pages that she reads. For a requester, what is left out needs checking too."""
-        return [page for page in self.record.list_pages() if any(map(self._needs_check, page))]
+        return [page for page in self.record.list_pages() if any(map(self.needs_check, page))]
 
     def list_unconfirmed(self) -> list[int]:
         """Return the numbers, from 1, of those pages that have something not yet confirmed."""
         confirmed = set(self.record.selection.confirmed)
         pages = enumerate(self.list_pages(), start=1)
         return [number for number, page in pages if not confirmed.issuperset(self.hash_page(page))]
+
+    def list_unconfirmed_passages(self) -> list[Position]:
+        """Return the passages that are not yet confirmed, or that have a new warning."""
+        confirmed = set(self.record.selection.confirmed)
+        positions = self.record.positions
+        return [
+            position
+            for position in positions
+            if not confirmed.issuperset(self.hash_page([position]))
+        ]
 
     def list_risks(self, position: Position) -> list[Risk]:
         """Return the questions about what is shown of a passage, answered or not."""
@@ -74,7 +88,7 @@ class Checking:
     def hash_page(self, page: Sequence[Position]) -> list[str]:
         """Return what confirming a page stores: keyed hashes of its passages and their warnings."""
         hashes = []
-        for position in filter(self._needs_check, page):
+        for position in filter(self.needs_check, page):
             facts: list[object] = [_CONFIRMED, *sorted(self.record.list_fixed_hints(position))]
             facts += sorted({(risk.kind, risk.about) for risk in self.list_risks(position)})
             if self.record.for_request:
@@ -102,7 +116,8 @@ class Checking:
         her_notes = [(note, person) for note in notes]
         return "you" if self._notes.has_any(position, her_notes) else "another"
 
-    def _needs_check(self, position: Position) -> bool:
+    def needs_check(self, position: Position) -> bool:
+        """Return whether she must confirm a passage."""
         return self.record.for_request or position.state in IN_COPY
 
 
@@ -212,12 +227,15 @@ def leave_out_parts(
     return left_out
 
 
-def note_left_out(changes: Changes, position: Position) -> None:
-    """Take back the confirmation of a passage that a second reader left out, and note that she did.
+def leave_out(changes: Changes, position: Position, verdict: str) -> list[Choice]:
+    """Store that a second reader leaves out a whole passage. Return those choices.
 
-    If an officer shows it again, she is then brought to it, and told.
+    It is no longer confirmed. If an officer shows it again, she is brought to it, and told.
     """
+    left_out = choose(position, position.passage.ranges, verdict)
+    changes.leave_out_more(left_out)
     _store_notes(changes, position, [_LEFT_OUT], unconfirmed=[_CONFIRMED])
+    return left_out
 
 
 def _store_notes(
@@ -266,9 +284,7 @@ def require_second_reader(record: RelativesRecord, person: str) -> None:
 
 def is_ready_to_check(record: RelativesRecord) -> bool:
     """Return whether officers have sent on both the document and her passages."""
-    selection = record.selection
-    is_chosen = bool(selection.officers) and selection.state is not SelectionState.CHOOSING
-    return is_chosen and record.review.state is ReviewState.SUBMITTED
+    return record.selection.is_sent_on and record.review.state is ReviewState.SUBMITTED
 
 
 def confirm(record: RelativesRecord, hashes: Collection[str], uow: UnitOfWork) -> None:
@@ -312,6 +328,11 @@ def send_back(changes: Changes, note: str) -> None:
     store_selection(sent_back, uow)
     announce_newly_waiting(case, before, uow)
     changes.log("passages-sent-back")
+
+
+def is_empty(record: RelativesRecord) -> bool:
+    """Return whether there is no copy to approve. A requester gets one even if it shows nothing."""
+    return not record.for_request and not has_anything_shown(record)
 
 
 def share_none(changes: Changes) -> None:

@@ -1,8 +1,7 @@
 """What counts as chosen for a relative before any officer has chosen in a record.
 
-That is what an earlier release approved, what a second reader answered through the API, and what
-officers chose on the same page of another document. Nothing passes between a relative's copy and a
-subject access request.
+That is what was approved or answered under an earlier release, and what officers chose on the same
+page of another document. Nothing passes between a relative's copy and a subject access request.
 """
 
 from collections import defaultdict
@@ -11,54 +10,33 @@ from dataclasses import replace
 
 from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.passages.carried_choices import CutFile, carry_choices
-from services.redaction.domain.passages.selection_records import Selection, SelectionState
+from services.redaction.domain.passages.selection_records import Selection
 from services.redaction.domain.passages.selections import (
-    SHOWN,
     Choice,
-    list_pieces,
     parse_choices,
     replace_choices,
     write_choices,
 )
 from services.redaction.domain.reading.pagination import Pagination
 from services.redaction.domain.records import UNDER_REVIEW, Item, Review
-from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
 from services.redaction.handlers.approving.passages.relatives_record import (
     RecordFile,
     RelativesRecord,
 )
-from services.redaction.handlers.approving.questions.clearance import look
 from services.redaction.handlers.documents.selections import (
     find_selection,
-    list_answered_passages,
     list_passages,
 )
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import Actor
 
 
-def add_first_choices(record: RelativesRecord, actor: Actor) -> None:
+def add_first_choices(record: RelativesRecord) -> None:
     """Give a record that no officer has chosen in the choices that she starts from."""
     if record.selection.officers:
         return
     choices = [choice for file in record.files for choice in _carry_from_same_pages(record, file)]
-    choices = replace_choices(choices, [*record.choices, *_list_answered(record, actor)])
+    choices = replace_choices(choices, record.choices)
     record.use(replace(record.selection, choices=write_choices(choices)))
-
-
-def _list_answered(record: RelativesRecord, actor: Actor) -> Iterator[Choice]:
-    review = record.review
-    with record.units() as uow:
-        if not list_answered_passages(review, record.audience, uow):
-            return
-    files = {file.item.id: file for file in record.files}
-    looked = look(review.id, [record.audience], units=record.units, vault=record.vault, actor=actor)
-    for question in looked.risks:
-        risk = question.risk
-        if risk.kind in BY_PARAGRAPH and not question.open_for:
-            file = files[risk.item]
-            for place in list_pieces(file.reading.text, risk.chooses or risk.places, file.withheld):
-                yield Choice(risk.item, *place, SHOWN)
 
 
 def _carry_from_same_pages(record: RelativesRecord, file: RecordFile) -> Iterator[Choice]:
@@ -98,6 +76,6 @@ def _find_submitted(record: RelativesRecord, item: Item, uow: UnitOfWork) -> Sel
     if review.state not in UNDER_REVIEW or review.version != item.version:
         return None
     selection = find_selection(review, record.audience, uow, for_request=record.for_request)
-    if selection and selection.officers and selection.state is not SelectionState.CHOOSING:
+    if selection and selection.is_sent_on:
         return selection
     return None

@@ -39,8 +39,8 @@ from services.redaction.handlers.documents.selections import (
 )
 from services.redaction.handlers.documents.versions import list_versions
 from services.redaction.handlers.documents.withheld_passages import passages_of
+from services.redaction.handlers.rules.passages.hints import find_hints, find_other_names
 from services.redaction.handlers.rules.passages.left_out import load_left_out
-from services.redaction.handlers.rules.passages.questions import find_hints, find_other_names
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict, Invalid
@@ -279,7 +279,7 @@ class RelativesRecord:
         return list(pages.values())
 
     def list_fixed_hints(self, position: Position) -> frozenset[Hint]:
-        """Return the hints that follow from a passage's words and headings, guesses too."""
+        """Return the hints that follow from a passage's words, guesses too."""
         file = position.file
         if file.item.id not in self._hints:
             marks, labeller = self._load_marks(file)

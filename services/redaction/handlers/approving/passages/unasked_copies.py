@@ -13,7 +13,9 @@ from services.redaction.domain.passages.selection_records import Selection, Sele
 from services.redaction.domain.passages.selections import SHOWN, parse_choices, write_choices
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading.model import Reading
-from services.redaction.domain.records import Edition, Item, Review
+from services.redaction.domain.records import Edition, Item, Review, RiskAnswer
+from services.redaction.domain.second_reading.residual import name_risk
+from services.redaction.engine.recipients.paragraphs import list_paragraphs
 from services.redaction.handlers.approving.board.allocation import choose_recipients
 from services.redaction.handlers.approving.board.told_work import tell_intake, tell_officers
 from services.redaction.handlers.approving.board.work_queue import list_case_work
@@ -21,9 +23,7 @@ from services.redaction.handlers.documents.case_files import SEARCHER, pass_over
 from services.redaction.handlers.documents.copies.withdrawals import LIVE, withdraw_edition
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.reading.destroyed_files import list_destroyed
-from services.redaction.handlers.rules.passages.questions import list_older_questions
 from services.redaction.handlers.rules.reconciling import compare_copies
-from services.redaction.handlers.rules.second_reading.document_questions import list_older_answers
 from shared.domain.copies.audience import Audience
 from shared.domain.copies.closing_reasons import ClosingReason
 from shared.domain.errors import Conflict
@@ -31,6 +31,19 @@ from shared.domain.ids import new_id
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import LogEntry, Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
+
+Range = tuple[int, int]
+
+OLDER_KINDS = (
+    "reported-speech",
+    "other-person",
+    "sensitive-matter",
+    "subject-unknown",
+    "about-a-child",
+    "about-another",
+    "about-both",
+)
+"""The guesses under which releases up to 0.7.0 asked about a passage. An answer's id has one."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,13 +151,14 @@ def _forget_unasked(selection: Selection, uow: UnitOfWork, vault: Vault) -> Sele
     """Return a selection that waits for an officer, and shows nothing that went unasked."""
     choices = parse_choices(selection.choices)
     kept = [choice for choice in choices if choice.verdict != SHOWN]
-    # Without an officer, the answers speak for themselves. She began from all that the copy showed.
-    shown = [choice for choice in choices if choice.verdict == SHOWN and selection.officers]
+    shown = [choice for choice in choices if choice.verdict == SHOWN]
     audience = Audience.parse(selection.audience)
     for item in uow.find(Item, id=sorted({choice.item for choice in shown})):
         with pass_over(item), ignore_destroyed_key():
             reading = open_reading(item, vault, SEARCHER)
-            asked = find_asked(item, reading, audience, uow, for_request=selection.for_request)
+            asked = Covered(
+                list_asked(item, reading, audience, uow, for_request=selection.for_request)
+            )
             kept += [
                 choice._replace(start=start, end=end)
                 for choice in shown
@@ -161,11 +175,30 @@ def _forget_unasked(selection: Selection, uow: UnitOfWork, vault: Vault) -> Sele
     )
 
 
-def find_asked(
+def list_asked(
     item: Item, reading: Reading, audience: Audience, uow: UnitOfWork, *, for_request: bool
-) -> Covered:
-    """Return the places of a file that a second reader answered for under an earlier release."""
+) -> list[Range]:
+    """Return the paragraphs of a file that a second reader answered for, up to release 0.5.0."""
     answered = list_older_answers(uow.get(Review, item.document), audience, uow)
+    if not answered:
+        return []
     id_source = f"{item.id} {audience}" if for_request else item.id
-    questions = list_older_questions(reading, item.id, id_source, answered)
-    return Covered(place for question in questions for place in question.places)
+    paragraphs = [(block.start, block.end) for block in list_paragraphs(reading)]
+    return [
+        paragraph
+        for paragraph in paragraphs
+        if any(name_risk(id_source, kind, [paragraph]) in answered for kind in OLDER_KINDS)
+    ]
+
+
+def list_older_answers(review: Review, audience: Audience, uow: UnitOfWork) -> set[str]:
+    """Return the ids of the questions about passages that were answered for a relative."""
+    answers = uow.tally(
+        RiskAnswer,
+        ("risk",),
+        document=review.id,
+        version=review.version,
+        audience=str(audience),
+        kind=OLDER_KINDS,
+    )
+    return {risk for (risk,) in answers}

@@ -51,8 +51,6 @@ class AskedRisk:
     @property
     def new_places(self) -> tuple[tuple[int, int], ...]:
         """The places whose passage is still to be answered for somebody."""
-        if self.risk.chooses:
-            return self.risk.places if self.open_for else ()
         places = []
         for index, place in enumerate(self.risk.places):
             if any(keys[index] in self.new for keys in self.keys.values()):
@@ -125,12 +123,8 @@ class WordQuestions:
             )
             for audience in self.audiences
         }
-        questions = []
-        for recipient, risks in document.ask_about_file(item, file.proposals, readers):
-            passages = document.ask_about_passages(item, file.proposals, recipient)
-            if risks or passages:
-                questions.append((recipient, (*risks, *passages)))
-        return questions
+        questions = document.ask_about_file(item, file.proposals, readers)
+        return [(recipient, risks) for recipient, risks in questions if risks]
 
     def _list_keys(
         self, file: CaseFile, questions: Sequence[tuple[Recipient, tuple[Risk, ...]]]

@@ -33,7 +33,6 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.second_reading.copy_confirmations import is_read_as_copy
 from services.redaction.domain.second_reading.residual import (
-    BY_PARAGRAPH,
     DOUBTS,
     Answer,
     Risk,
@@ -42,6 +41,7 @@ from services.redaction.domain.second_reading.residual import (
     asked,
     require_answered,
 )
+from services.redaction.domain.withholding.withheld import is_everything
 from services.redaction.handlers.approving.approved_selections import load_selections
 from services.redaction.handlers.approving.needless_marks import (
     list_needless_marks,
@@ -90,7 +90,7 @@ from services.redaction.handlers.rules.found_names import list_late_names
 from services.redaction.handlers.rules.reconciling import compare_copies
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.contracts.envelope import canonical
-from shared.domain.copies.audience import Audience
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -118,16 +118,8 @@ class Clearance:
     """For a record, the selection of each relative among the audiences."""
     unasked: tuple[Proposal, ...] = ()
     """The marks that one of the audiences loses, and about which no officer was asked."""
-
-    def list_awaiting_choice(self) -> list[Audience]:
-        """Return the relatives for whom there are passages that nobody has chosen or left out."""
-        open_for = {
-            audience
-            for question in self.risks
-            if question.risk.kind in BY_PARAGRAPH
-            for audience in question.open_for
-        }
-        return [relative for relative in self.selections if str(relative) in open_for]
+    given_inner_records: tuple[Audience, ...] = ()
+    """For a paper, the relatives from whom a record that is inside it is not withheld."""
 
     def risks_for(self, audience: str) -> list[str]:
         """Return the ids of the risks in one audience's copy."""
@@ -202,6 +194,30 @@ def look(
         unseen=unseen,
         selections=state.selections,
         unasked=_list_unasked(state, audiences, readings),
+        given_inner_records=_list_given_inner_records(state, audiences, readings),
+    )
+
+
+def _list_given_inner_records(
+    state: _DocumentState, audiences: Sequence[Audience], readings: OpenedReadings
+) -> tuple[Audience, ...]:
+    """Return the relatives who would get anything of a record that is inside a paper."""
+    omissions = state.omissions
+    relatives = [audience for audience in audiences if audience.kind is AudienceKind.FAMILY]
+    records = [file.item for file in state.files if omissions.is_record(file.item)]
+    if not (omissions.is_paper and relatives and records):
+        return ()
+    register = open_register(state.register_record, readings.vault, readings.actor).register
+
+    def is_withheld(item: Item, relative: Audience) -> bool:
+        for_request = relative in state.requesters
+        withheld = omissions.list_withheld(item, relative, register, for_request=for_request)
+        return is_everything(withheld)
+
+    return tuple(
+        relative
+        for relative in relatives
+        if not all(is_withheld(item, relative) for item in records)
     )
 
 

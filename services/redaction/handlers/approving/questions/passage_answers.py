@@ -76,8 +76,6 @@ class CaseAnswers:
         """
         if risk.kind is RiskKind.NAME_FOUND_LATER and (audience,) in self._shared:
             return set(keys)
-        if risk.chooses and not self._latest.keys().isdisjoint(keys):
-            return set()  # The keys of a record's passage are alternatives.
         return set(keys) - self._latest.keys()
 
 

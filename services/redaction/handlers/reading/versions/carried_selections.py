@@ -23,8 +23,8 @@ def carry_selections(
 ) -> list[Selection]:
     """Return a selection of the new version for each one that officers made of the version before.
 
-    Each waits for an officer, who sees what is new. It keeps its officers, so that no answer
-    through the API can show what they left out.
+    Each waits for an officer, who sees what is new. It keeps its officers, so that none of them
+    can be its second reader.
     """
     with units() as uow:
         earlier_items = find_earlier_items(review, uow)

@@ -77,7 +77,7 @@ from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules.case_rules import load_kept_marks
 from services.redaction.handlers.rules.found_names import find_hidden_late_names, list_late_names
 from services.redaction.handlers.rules.papers.typed_wordings import list_readable_wordings
-from services.redaction.handlers.rules.passages.questions import find_hints
+from services.redaction.handlers.rules.passages.hints import find_hints
 from services.redaction.handlers.rules.second_reading.document_questions import DocumentQuestions
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.wrong_child import TWIN_REASONS

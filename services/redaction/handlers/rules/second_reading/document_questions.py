@@ -11,21 +11,16 @@ from services.redaction.domain.case_table.terms import derive_id
 from services.redaction.domain.copies.comparison import apply_within
 from services.redaction.domain.marks.decisions import accepted_spans, fingerprint
 from services.redaction.domain.passages.selections import (
-    EVERYTHING,
-    FileChoices,
     list_pieces,
-    parse_choices,
 )
 from services.redaction.domain.passages.taking_back import TAKEN_BACK, get_shared_key
 from services.redaction.domain.ranges import Covered, merge_ranges
-from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.recipients.policy import Treatment, treatment
 from services.redaction.domain.records import Item, Proposal, Review
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.second_reading.residual import Risk, RiskKind, make_risk
 from services.redaction.domain.spans import Replacement
 from services.redaction.domain.withholding.withheld import LEFT_OUT
-from services.redaction.engine.passages.reported_speech import reported
 from services.redaction.engine.recipients.subject_access import RequestersCopy
 from services.redaction.handlers.documents.parsed_readings import compute_once
 from services.redaction.handlers.documents.recipients.record_dates import apply_to_file
@@ -33,21 +28,13 @@ from services.redaction.handlers.documents.register.stored_register import open_
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.documents.selections import (
     DocumentOmissions,
-    list_answered_passages,
 )
-from services.redaction.handlers.documents.versions import list_versions
 from services.redaction.handlers.rules.case_rules import KeptMarks
 from services.redaction.handlers.rules.papers.typed_wordings import list_readable_wordings
 from services.redaction.handlers.rules.passages.left_out import (
     Origin,
     list_labels,
     load_asked_about,
-    load_left_out,
-)
-from services.redaction.handlers.rules.passages.questions import (
-    ID_PREFIX,
-    PassageReader,
-    ask_about_passages,
 )
 from services.redaction.handlers.rules.second_reading.file_questions import (
     FileState,
@@ -56,11 +43,10 @@ from services.redaction.handlers.rules.second_reading.file_questions import (
 )
 from services.redaction.handlers.rules.secret_questions import FileSecrets, load_file_secrets
 from shared.domain.copies.audience import Audience, AudienceKind
-from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.text.sentences import find_sentence
 
-_REPEAT = "It repeats what was left out of another record for this relative"
 _REACH = 300  # characters of a sentence on either side of an officer's words
 
 
@@ -112,44 +98,6 @@ class DocumentQuestions:
         )
         questions = compute_once(list_questions, reading, state, recipients)
         return list(zip(recipients, questions, strict=True))
-
-    def ask_about_passages(
-        self, item: Item, marks: Sequence[Proposal], recipient: Recipient
-    ) -> tuple[Risk, ...]:
-        """Return a question for each passage of a record, if no officer has chosen for her."""
-        audience = recipient.audience
-        is_relatives_record = (
-            self.omissions.is_record(item) and audience.kind is AudienceKind.FAMILY
-        )
-        if not is_relatives_record or recipient.is_chosen or self.omissions.find_holder(item):
-            return ()
-        reading = self.omissions.open_reading(item)
-        selection = self.omissions.find_selection(audience, for_request=recipient.is_requester)
-        choices = parse_choices(selection.choices if selection else ())
-        with self.units() as uow:
-            older_answers = list_older_answers(self.review, audience, uow)
-            versions = list_versions(self.review, uow)
-            left_out = load_left_out(item.case, audience, uow, self.vault)
-        reader = PassageReader(
-            item=item.id,
-            audience=audience,
-            marks=tuple(marks),
-            register=self.register,
-            withheld=recipient.withheld,
-            approved_before=tuple(FileChoices.of(item.id, choices).shown.list_within(*EVERYTHING)),
-            older_answers=older_answers,
-            lineage=f"{versions[-1]} {item.path}",
-        )
-        if recipient.is_requester:
-            speech = _ask_about_speech(reading, marks, audience, self.register)
-            reader = replace(reader, requesters_questions=(*recipient.sentences, *speech))
-
-        repeats = Covered((found.start, found.end) for found in left_out.find_repeats(reading.text))
-        questions = []
-        for risk in compute_once(ask_about_passages, reading, reader):
-            is_repeat = any(repeats.touches(*place) for place in risk.places)
-            questions.append(replace(risk, source=_REPEAT) if is_repeat else risk)
-        return tuple(questions)
 
     def _describe_recipient(
         self,
@@ -327,21 +275,3 @@ def _ask_about_labels(
 
 def _describe_left_out(origin: Origin, names: Mapping[str, str]) -> str:
     return f"Left out for {origin.audience.label} in {names[origin.document]}"
-
-
-def _ask_about_speech(
-    reading: Reading, marks: Sequence[Proposal], requester: Audience, register: Register
-) -> list[Risk]:
-    """Return the sentences that report what anybody but the requester said."""
-    speakers = compute_once(reported, reading, tuple(marks), register)
-    return [
-        make_risk("", RiskKind.REPORTED, [place])
-        for place, labels in speakers.items()
-        if labels - {requester.label}
-    ]
-
-
-def list_older_answers(review: Review, audience: Audience, uow: UnitOfWork) -> frozenset[str]:
-    """Return the ids of the questions about paragraphs that were answered under release 0.5.0."""
-    answered = list_answered_passages(review, audience, uow)
-    return frozenset(risk for risk in answered if not risk.startswith(ID_PREFIX))

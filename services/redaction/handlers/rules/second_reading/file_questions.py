@@ -17,7 +17,7 @@ from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.records import Proposal, Region
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.second_reading.residual import (
-    BY_PARAGRAPH,
+    ABOUT_SENTENCES,
     Risk,
     RiskKind,
     Wordings,
@@ -36,8 +36,8 @@ from services.redaction.handlers.rules.found_names import is_readable
 from services.redaction.handlers.rules.papers.marks import find_printed
 from shared.domain.copies.audience import Audience, AudienceKind
 
-_WITHIN_PASSAGE = BY_PARAGRAPH | {RiskKind.RELATIONSHIP}
-"""What choosing a passage of a record settles, however it is chosen."""
+_WITHIN_PASSAGE = ABOUT_SENTENCES | {RiskKind.RELATIONSHIP}
+"""What choosing a passage of a record settles."""
 Labels = tuple[tuple[str, str], ...]
 """The items of ``Labeller.assigned``."""
 Keys = tuple[tuple[str, ...], ...]
@@ -83,7 +83,7 @@ class Recipient:
 def list_questions(
     reading: Reading, file: FileState, recipients: tuple[Recipient, ...]
 ) -> tuple[tuple[Risk, ...], ...]:
-    """The questions about a file for each recipient, but for those that choose passages."""
+    """The questions about a file for each recipient."""
     is_for_family = not file.is_record and any(one.audience.label for one in recipients)
     said = reported(reading, file.proposals, file.register) if is_for_family else {}
     wordings = Wordings()
@@ -135,6 +135,7 @@ def _ask(
     )  # fmt: skip
     covered |= {one.places for one in others if one.kind is RiskKind.REPORTED}
     if file.is_record and audience.kind is AudienceKind.FAMILY:
+        # No officer has chosen. A copy that an earlier release approved is held to these.
         others = [r for r in (*others, *recipient.sentences) if r.kind not in _WITHIN_PASSAGE]
     else:
         others += [one for one in recipient.sentences if one.places not in covered]
