@@ -106,7 +106,7 @@ class CaseCounts:
                     {"name": one.name, "value": one.value, "domain": one.domain, "path": one.path}
                     for one in player.browser().cookies
                 ])  # fmt: skip
-                yield Reader(context.new_page(), player)
+                yield Reader(context.new_page(), player, players(settings)["redaction-officer"])
             wait_until_idle()
 
 

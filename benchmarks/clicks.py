@@ -18,8 +18,8 @@ _TASKS = {
     "an officer redacts a report of nine pages": (
         "test_effort.py::test_a_report_of_nine_pages_is_redacted"
     ),
-    "a second reader approves forty of them for five recipients": (
-        "test_effort.py::test_forty_reports_are_approved_for_five"
+    "a second reader approves forty of them for four recipients": (
+        "test_effort.py::test_forty_reports_are_approved_for_four"
     ),
     "a manager takes her second case from referral to pack": (
         "test_manager_effort.py::test_a_second_case_goes_from_the_referral_to_the_pack"

@@ -10,7 +10,7 @@ from typing import Any
 from playwright.sync_api import Error, Page
 
 from services.commands.demo.stories.client import Player
-from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
+from services.commands.demo.stories.judgement import choose_the_rest, read_copies
 
 _MOST_STEPS = 5000
 _WAIT = """async () => {{
@@ -59,8 +59,9 @@ _DOUBTS = ("not sure about this suggestion", "fits more than one person", "Is th
 class Reader:
     """Somebody at a browser, and what they have had to do."""
 
-    def __init__(self, page: Page, player: Player) -> None:
+    def __init__(self, page: Page, player: Player, officer: Player) -> None:
         self.player = player
+        self.officer = officer  # She chooses relatives' passages, which nobody counts presses for.
         self.page, self.counts, self._shown = page, Counter[str](), set[str]()
         page.on("load", lambda _page: self.counts.update(["page loads"]))
 
@@ -196,18 +197,25 @@ class Reader:
         assert "chosen for" in self.page.inner_text("main")
 
     def pass_passages(self, relatives: Sequence[str], which: slice) -> None:
-        """Choose every passage of these of the board's documents through the API, and count."""
+        """Give relatives every passage of these of the board's documents, by API, and count."""
         for document in self._list_documents()[which]:
-            path = f"/redaction/api/v1/documents/{document}/risks"
-            asked = self.player.api("GET", path, params={"audience": relatives})
+            place, sent = f"/redaction/api/v1/documents/{document}", {"audiences": relatives}
+            for relative in relatives:
+                self.counts["passages"] += choose_the_rest(self.officer, place, relative)
+            read_copies(self.player, place, relatives)
+            asked = self.player.api("GET", f"{place}/risks", params={"audience": relatives})
             answers = [
-                {"risk": risk["id"], "reason": "needed-for-learning"}
+                {
+                    "risk": risk["id"],
+                    "reason": "page-confirmed" if risk["page"] else "needed-for-learning",
+                }
                 for risk in asked["risks"]
-                if risk["kind"] in BY_PARAGRAPH
+                if risk["open_for"]
             ]
-            self.counts["passages"] += len(answers)
+            self.counts["questions"] += len(answers)
             if answers:
-                self.player.api("POST", path, json={"audiences": relatives, "answers": answers})
+                self.player.api("POST", f"{place}/risks", json=sent | {"answers": answers})
+            self.player.api("POST", f"{place}/approvals", json=sent)
 
     def approve_case(self) -> None:
         """See and answer what Next leads to, and approve for the recipients who are ticked."""

@@ -12,8 +12,9 @@ import json
 import time
 import zipfile
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import cycle
 from typing import Any
 
@@ -23,6 +24,7 @@ from benchmarks.case.server import FURTHER, LIKE, RELATIVE
 from benchmarks.case.waiting import TimedPlayer
 from services.commands.demo.command import players
 from services.commands.demo.stories.client import Player, StoryError, wait_for
+from services.commands.demo.stories.judgement import choose_the_rest, read_copies
 from services.commands.demo.stories.story import PIECE, Story
 from services.redaction.domain.register.entries import Register, dump_register
 from shared.settings import Settings
@@ -266,7 +268,11 @@ class Review:
     def _approve(self, document: str, keys: Sequence[str] = tuple(RECIPIENTS)) -> list[Any]:
         """Answer its questions and approve it, or else give the clashes that forbid that."""
         approver, place = self.story.players["approver"], name_place(document)
+        officer = self.story.players["redaction-officer"]
         audiences = [RECIPIENTS[key] for key in keys]
+        relatives = [audience for audience in audiences if audience.startswith("FAMILY")]
+        for relative in relatives:
+            _retry(partial(choose_the_rest, officer, place, relative))
         asked = approver.api("GET", f"{place}/risks", params={"audience": audiences})
         if asked["clashes"]:
             return list(asked["clashes"])
@@ -281,6 +287,7 @@ class Review:
         if answers:
             body = {"audiences": audiences, "answers": answers}
             _call(approver, "POST", f"{place}/risks", json=body)
+        _retry(partial(read_copies, approver, place, audiences))
         _call(approver, "POST", f"{place}/approvals", json={"audiences": audiences})
         return []
 
@@ -318,6 +325,11 @@ def _cover_spots(workbench: Any) -> list[Change]:
 def _call(player: Player, method: str, path: str, **given: Any) -> Any:
     """Call the API until Lockgate does not ask to come again."""
     return wait_for(path, lambda: [player.api(method, path, **given)])[0]
+
+
+def _retry(step: Callable[[], object]) -> None:
+    """Take a step until Lockgate does not ask to come again."""
+    wait_for("a relative's copy", lambda: [step()])
 
 
 def _keep_looking(what: str, pause: float = _PAUSE) -> Iterator[None]:

@@ -9,6 +9,7 @@ from urllib.parse import urljoin
 
 from services.commands.demo.stories import files, reports
 from services.commands.demo.stories.client import StoryError, ensure, wait_for
+from services.commands.demo.stories.judgement import read_changes
 from services.commands.demo.stories.story import SEATS, SentFile, Story
 from shared.adapters.http_client import open_session
 
@@ -42,7 +43,11 @@ class ReviewStory(Story):
             own = (r for r in player.api("GET", path) if r["recorded_by"] == self.people[key])
             return next((r["id"] for r in own if r["values"].items() >= body.items()), "")
 
-        return ensure(kind, found, lambda: player.api("POST", path, json=body))
+        def add() -> None:
+            quoted = {"receipt": read_changes(player, self.case)} if kind == "publication" else {}
+            player.api("POST", path, json=body | quoted)
+
+        return ensure(kind, found, add)
 
     def _of_case(self, key: str, method: str, rest: str, **given: Any) -> Any:
         return self.players[key].api(method, f"/api/v1/cases/{self.case}/{rest}", **given)

@@ -17,7 +17,13 @@ from typing import Any
 
 from services.commands.demo.stories import cast, files, papers
 from services.commands.demo.stories.client import Player, StoryError, ensure, wait_for
-from services.commands.demo.stories.judgement import decide_page, redact_the_rest, say_who_is_meant
+from services.commands.demo.stories.judgement import (
+    choose_the_rest,
+    decide_page,
+    read_copies,
+    redact_the_rest,
+    say_who_is_meant,
+)
 from services.commands.demo.stories.passages import THEIRS, choose_passages
 from services.commands.demo.stories.people import AGENCIES, PLAYERS
 from shared.web.pages.layout import format_count
@@ -507,6 +513,7 @@ class Story:
                 approved_for = {edition["audience"] for edition in seen["editions"]}
                 lacking = [whom for whom in recipients if whom not in approved_for]
                 if lacking:
+                    self._choose_and_read(place, lacking)
                     self._answer_risks(approver, place, lacking)
                     approver.api("POST", f"{place}/approvals", json={"audiences": lacking})
                 return done >= set(product(files_, recipients))
@@ -515,6 +522,13 @@ class Story:
             self.told(
                 f"Document {number}: approved, built for {len(recipients)} recipients, proved"
             )
+
+    def _choose_and_read(self, place: str, audiences: Sequence[str]) -> None:
+        """Take the steps that a copy for a relative or the public needs before its approval."""
+        for audience in audiences:
+            if audience.startswith("FAMILY"):
+                choose_the_rest(self.players["redaction-officer"], place, audience)
+        read_copies(self.players["approver"], place, audiences)
 
     def _answer_risks(self, approver: Player, place: str, audiences: Sequence[str] = ()) -> None:
         """Say of everything that remains visible why it may stand."""
