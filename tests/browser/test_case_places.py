@@ -47,9 +47,8 @@ def test_an_officer_ticks_hits_and_goes_through_a_passages_places(served):
 
     site.decide_all("doc-2")
     site.submit("doc-2")
-    site.answer_passages("doc-2", "FAMILY:Father A")
     approver = served.visit(APPROVER, "/documents/doc-2/approval")
-    approval_steps.tick(approver.page, ["FAMILY:Father A"])
+    approval_steps.tick(approver.page, ["PUBLIC"])  # What he may not read, the public may not.
     approver.page.get_by_text("2 questions to answer", exact=True).last.click()
     approver.page.get_by_role("button", name="This is like a withheld passage").click()
     approver.look("withheld elsewhere")

@@ -1,6 +1,6 @@
 """Redacting and approving by mouse and by keyboard; ``benchmarks.clicks`` reports the counts.
 
-The redaction service runs alone, with its real readers and detectors and no worker, so that 200
+The redaction service runs alone, with its real readers and detectors and no worker, so that 160
 copies are ordered and none is built. Signing in and scrolling are not counted; a second reader
 scrolls through all nine pages.
 """
@@ -26,7 +26,8 @@ from tests.builders.redaction.withholding import text_of
 __all__ = ["served"]
 
 DOCUMENTS = 40
-RECIPIENTS = ("REVIEWER", "PANEL", "PARTNER", "FAMILY:Father A", "FAMILY:Father B")
+RECIPIENTS = ("REVIEWER", "PANEL", "PARTNER", "PUBLIC")
+"""All who can be ticked for a record. Other screens choose and approve a relative's passages."""
 by_hand = pytest.mark.parametrize("keyboard", [False, True], ids=["mouse", "keyboard"])
 
 
@@ -76,12 +77,11 @@ def test_a_report_of_nine_pages_is_redacted(served, keyboard, record_property):
 
 @pytest.mark.long
 @by_hand
-def test_forty_reports_are_approved_for_five(served, keyboard, record_property):
+def test_forty_reports_are_approved_for_four(served, keyboard, record_property):
     """From the board to the board; each has the same mention of the press, which is asked once."""
     documents = [f"doc-{number}" for number in range(DOCUMENTS)]
     for number, document in enumerate(documents):
         submitted(served.site, document, another_report(number))
-        served.site.answer_passages(document, *RECIPIENTS)  # Other screens choose them.
     give_all(served.visit(OFFICER, BOARD), RECIPIENTS)
     approver = served.visit(APPROVER, BOARD)
     page, questions = approver.page, []

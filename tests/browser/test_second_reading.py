@@ -128,7 +128,7 @@ def page_on(approver: Visitor) -> None:
     approver.reads("Document 1 was approved")
     assert page.url.endswith("/doc-2/approval")
     assert page.title().startswith("Second reading of Document 2")
-    approval_steps.tick(page, [FATHER])
+    approval_steps.tick(page, ["PUBLIC"])
     press("n")
     with page.expect_response(lambda one: "risk" in (one.request.post_data or "")):
         press("2")
@@ -139,7 +139,7 @@ def page_on(approver: Visitor) -> None:
     expect(page.locator("h1")).to_have_text("Document 2")
     page.go_forward()
     expect(page.locator("h1")).to_have_text("Document 3")
-    approval_steps.tick(page, [FATHER])
+    approval_steps.tick(page, ["PUBLIC"])
     page.get_by_text("1 question answered for the same words elsewhere").click()
     approver.look("the next document")
     page.locator("#listed button").click()
@@ -161,7 +161,6 @@ def test_a_case_is_read_by_keys_without_a_page_load(served):
     # A paper opens on a page of its own, so the documents that follow are records.
     for document, opening in (("doc-2", "Liam Doyle came."), ("doc-3", "The red bus was late.")):
         submitted(site, document, f"{opening}\n\nA journalist rang the team.".encode())
-        site.answer_passages(document, FATHER)
     approver = served.visit(APPROVER, PAGE)
     page, loads = approver.page, []
     approval_steps.tick(page, [FATHER])

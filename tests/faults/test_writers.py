@@ -12,6 +12,7 @@ import pytest
 
 from services.storage.fsck.tables import open_tables
 from shared.runtime import compose
+from tests.builders.journeys.publications import publish
 from tests.faults.checker import counted, look
 from tests.faults.checker_review import MAILBOXES, RECORD, count_logged_records, read_emails
 from tests.faults.frame import WIDE, Outcome, Report
@@ -124,6 +125,6 @@ def test_without_their_protections(world: World, lap: ReviewLap, faults: Report)
     attack("one transaction", "records", HALF_COMMITTED, lap.write_records, harm)
     lap.prepare_report()
     attack("one transaction", "publication", HALF_COMMITTED, lap.publish, "publication")
-    lap._of_case("manager", "POST", "publication", json={"checks": ["agreed", "legal", "family"]})
+    publish(lap.players["manager"], lap.case)
     harm = "publication still served after its takedown"
     attack("one transaction", "takedown", HALF_COMMITTED, lap.take_down, harm)

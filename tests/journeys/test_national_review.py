@@ -10,9 +10,8 @@ from services.commands.demo.stories import cast
 from services.commands.demo.stories.client import wait_for
 from services.commands.demo.stories.story import Story
 from shared.domain.calendar import local_date
-from tests.builders.intake.publications import CHECKS
 from tests.builders.journeys.own_documents import page, text_of
-from tests.builders.journeys.publications import proved_for_the_public
+from tests.builders.journeys.publications import proved_for_the_public, publish
 
 
 def national_review_of_one_case(lockgate) -> tuple[Story, Story]:
@@ -48,7 +47,7 @@ def test_a_national_report_names_no_linked_child_and_comes_down_when_their_regis
     proved_for_the_public(national, "Nobody asked Tilly Doyle why she was called sparrowhawk.")
     copies = {"way": "outside", "sent_on": str(today - timedelta(days=21))}
     panel.api("POST", f"{path}/publication-copies", json=copies)
-    panel.api("POST", f"{path}/publication", json=CHECKS)
+    publish(panel, national.case)
 
     def public(address):
         return requests.get(panel.base + address, timeout=60)

@@ -7,13 +7,12 @@ import pytest
 import requests
 
 from services.commands.demo.stories.client import wait_for
-from services.commands.demo.stories.judgement import redact_the_rest
+from services.commands.demo.stories.judgement import read_copies, redact_the_rest
 from services.commands.demo.stories.story import Story
 from shared.domain.calendar import local_date
 from tests.builders import word_report
 from tests.builders.editions.papers import NAME, list_pages, list_tags
-from tests.builders.intake.publications import CHECKS
-from tests.builders.journeys.publications import commissioned
+from tests.builders.journeys.publications import commissioned, publish
 from tests.installations import Lockgate, fresh_settings
 
 pytestmark = pytest.mark.long
@@ -61,11 +60,12 @@ def publish_report(story: Story) -> tuple[bytes, str]:
     ]
     if answers:
         second.api("POST", f"{place}/risks", json={**public, "answers": answers})
+    read_copies(second, place, ["PUBLIC"])
     second.api("POST", f"{place}/approvals", json=public)
     wait_for("the edition", is_proved, SECONDS)
     copies = {"way": "outside", "sent_on": str(local_date(now - timedelta(days=21)))}
     manager.api("POST", f"{path}/publication-copies", json=copies)
-    manager.api("POST", f"{path}/publication", json=CHECKS)
+    publish(manager, story.case)
     (review,) = requests.get(f"{manager.base}/public/reviews.json", timeout=60).json()["reviews"]
     pdf, page = (requests.get(manager.base + review[k], timeout=60) for k in ("download", "page"))
     return pdf.content, page.text

@@ -13,7 +13,7 @@ from shared.domain.calendar import local_date
 from tests.builders.intake.publications import BLOG, BY_EMAIL, CHECKS, FIRST, Publishing
 from tests.builders.intake.room import POLICE
 from tests.builders.journeys.own_documents import text_of
-from tests.builders.journeys.publications import commissioned, proved_for_the_public
+from tests.builders.journeys.publications import commissioned, proved_for_the_public, publish
 
 REVISED = b"%PDF the revised version"
 FILE = "/public/reviews/2027-1/download"
@@ -78,7 +78,7 @@ def test_a_real_edition_is_public_until_the_register_learns_a_word_in_it(lockgat
     proved_for_the_public(story, "Nobody asked Tilly Doyle about the sparrowhawk in her drawing.")
     copies = {"way": "outside", "sent_on": str(local_date(now - timedelta(days=21)))}
     manager.api("POST", f"{path}/publication-copies", json=copies)
-    manager.api("POST", f"{path}/publication", json=CHECKS)
+    publish(manager, story.case)
 
     def public(address):
         return requests.get(manager.base + address, timeout=60)

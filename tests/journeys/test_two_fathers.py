@@ -52,7 +52,7 @@ def test_a_disclosure_and_an_informant_are_withheld_from_one_father(tmp_path, mo
         approver = story.players["approver"]
         place = f"/redaction/api/v1/documents/{story.documents[0]}"
         early = approver.attempt("POST", f"{place}/approvals", json={"audiences": [B]})
-        assert early.json()["code"] == "risks-unanswered"
+        assert early.json()["code"] == "passages-not-submitted"
         asking = f"/redaction/documents/{story.documents[0]}/withhold"
         for said, why in ((DISCLOSURE, "disclosure"), (INFORMANT, "informant")):
             approver.submit(

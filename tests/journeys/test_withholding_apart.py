@@ -5,6 +5,7 @@ import secrets
 import pytest
 
 from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.judgement import read_copies
 from services.commands.demo.stories.story import READERS, Story
 from tests.builders.journeys.fathers import DISCLOSURE, B, read_by
 from tests.builders.redaction.withholding import words_of
@@ -15,7 +16,7 @@ from tests.builders.redaction.withholding import words_of
 @pytest.mark.usefixtures("without_ocr")
 @pytest.mark.parametrize("installation", ["apart"], indirect=True)
 def test_a_passage_withheld_later_leaves_the_copy_that_a_father_already_has(installation):
-    """His copy is withdrawn, and comes back without it once the second reader has answered."""
+    """His copy is withdrawn, and comes back without it once the second reader has read it."""
     story = Story(installation.players(), lambda _: None, audiences=(B,))
     for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
         step()
@@ -41,8 +42,8 @@ def test_a_passage_withheld_later_leaves_the_copy_that_a_father_already_has(inst
 
     first = f"/redaction/api/v1/documents/{story.documents[0]}"
     early = approver.attempt("POST", f"{first}/approvals", json={"audiences": [B]})
-    assert early.json()["code"] == "risks-unanswered"
-    story._answer_risks(approver, first)
+    assert early.json()["code"] == "passages-unconfirmed"
+    read_copies(approver, first, [B])
     approver.api("POST", f"{first}/approvals", json={"audiences": [B]})
     _, file, page = read_by(father)
     assert "Good term. [Withheld]" in words_of(file)

@@ -14,7 +14,7 @@ import pytest
 from services.commands.demo.stories.client import Player, wait_for
 from services.commands.demo.stories.people import PLAYERS
 from services.commands.demo.stories.review_story import ReviewStory
-from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
+from services.redaction.domain.second_reading.residual import ABOUT_SENTENCES
 from tests.builders.intake.case_start import boxes
 from tests.builders.upgrade.old_site import OldSite
 from tests.builders.upgrade.snapshot import find_losses, read_answer
@@ -108,9 +108,9 @@ def check_board(story: ReviewStory, before: dict[tuple[str, str], Any]) -> None:
             assert (row["stage"], row["released"], row["waiting"]) == ("finished", whom, [])
             assert not list(find_losses(was, approver.api("GET", path)))
             risks = approver.api("GET", f"{path}/risks", params={"audience": whom})["risks"]
-            # That release did not ask about a relative's paragraphs; a new approval would.
+            # That release did not ask about each sentence of a relative's paper; a new approval would.
             asked = [(one["kind"], who) for one in risks for who in one["open_for"]]
-            assert all(kind in BY_PARAGRAPH and "FAMILY:" in who for kind, who in asked), asked
+            assert all(kind in ABOUT_SENTENCES and "FAMILY:" in who for kind, who in asked), asked
             released += 1
     assert released > 2
 

@@ -80,7 +80,7 @@ def test_the_upgrade_closes_a_copy_that_shows_what_a_confirmed_row_hides(tmp_pat
     """It is listed beforehand and its manager told. An old Keep covers only what was approved."""
     release, settings = extract_release(RELEASE, tmp_path), fresh_settings(tmp_path / "data")
     with run_site(release, settings):
-        story = ReviewStory(players(settings), lambda _line: None)
+        story = whole.AnyReleaseStory(players(settings), lambda _line: None)
         for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
             step()
         leaking = whole.upload_note(story, "By noon the brindlewick one was shut.")
@@ -101,8 +101,8 @@ def test_the_upgrade_closes_a_copy_that_shows_what_a_confirmed_row_hides(tmp_pat
         mails = partial((settings.data_dir / "mail").glob, "*.eml")
         wait_for("the email", lambda: any("copies were closed" in x.read_text() for x in mails()))
         assert decided in str(story._items("family-one"))
-        # What was approved for him counts as chosen. The other has the Keep and a passage to answer.
-        assert [len(list_open_questions(story, one)) for one in (decided, unseen)] == [0, 2]
+        # The Keep covers what was approved for him, and is a question in the other.
+        assert [len(list_open_questions(story, one)) for one in (decided, unseen)] == [0, 1]
 
 
 @pytest.mark.slow
@@ -112,7 +112,7 @@ def test_the_upgrade_closes_the_copy_of_a_photograph_that_its_twin_covers(tmp_pa
     """The release did not open a twin that waited for the second reader, so that showed it all."""
     release, settings = extract_release(RELEASE, tmp_path), fresh_settings(tmp_path / "data")
     with run_site(release, settings):
-        story = ReviewStory(players(settings), lambda _line: None)
+        story = whole.AnyReleaseStory(players(settings), lambda _line: None)
         for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
             step()
         covered, twin = (

@@ -13,7 +13,7 @@ import pytest
 
 from services.commands.demo.stories.client import wait_for
 from services.commands.demo.stories.review_story import ReviewStory
-from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
+from services.redaction.handlers.approving.passages.unasked_copies import OLDER_KINDS
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.decided_rows import check_rows_still_decide, release_decided_note
 from tests.builders.upgrade.old_site import OldSite
@@ -72,19 +72,21 @@ def leave_out_paragraphs(story: ReviewStory, note: Note) -> ReviewStory:
 
 
 def list_open_passages(story_of_note: ReviewStory) -> list[str]:
-    """Return each question about a passage of the note that the API has open for the father."""
+    """Return each question about a passage of the note that the release has open for the father."""
     (document,) = story_of_note.documents
     path = f"/redaction/api/v1/documents/{document}/risks"
     asked = story_of_note.players["approver"].api("GET", path, params={"audience": whole.FATHER})
     return [
-        risk["id"] for risk in asked["risks"] if risk["open_for"] and risk["kind"] in BY_PARAGRAPH
+        risk["id"] for risk in asked["risks"] if risk["open_for"] and risk["kind"] in OLDER_KINDS
     ]
 
 
 def check_only_the_answer_counts(story_of_note: ReviewStory) -> None:
     """Check that the unasked paragraph is open, for programs and for the officer, and no other."""
-    assert len(list_open_passages(story_of_note)) == 1
     (document,) = story_of_note.documents
+    path, query = f"/redaction/api/v1/documents/{document}/passages", {"audience": whole.FATHER}
+    listed = story_of_note.players["redaction-officer"].api("GET", path, params=query)["passages"]
+    assert [passage["needs_decision"] for passage in listed] == [False, False, True]
     address = f"/redaction/documents/{document}/passages?audience={whole.FATHER}"
     page = lxml.html.fromstring(story_of_note.players["redaction-officer"].open_page(address))
     states = [state.text.strip() for state in page.find_class("record-state")]
@@ -94,7 +96,7 @@ def check_only_the_answer_counts(story_of_note: ReviewStory) -> None:
 
 
 def release_to_father(story_of_note: ReviewStory) -> None:
-    """Approve the note, showing whatever is still asked about, and wait until he has it."""
+    """Approve the note, showing whatever is still undecided, and wait until he has it."""
     (document,) = story_of_note.documents
     story_of_note.approve()
     wait_for("its release", lambda: document in str(story_of_note._items("family-one")))

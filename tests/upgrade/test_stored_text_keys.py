@@ -12,7 +12,7 @@ import pytest
 from services.commands.demo.command import players
 from services.commands.demo.stories.client import wait_for
 from services.commands.demo.stories.review_story import ReviewStory
-from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
+from services.redaction.handlers.approving.passages.unasked_copies import OLDER_KINDS
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.releases import (
     extract_release,
@@ -81,16 +81,15 @@ class Case:
     def list_questions(self, document: str) -> list[tuple[str, str, bool]]:
         """Return each question about the father's copy: its id, its kind, and if it is open.
 
-        A paragraph that nobody has answered is asked about as a passage now, under another id.
+        The release also asked about paragraphs, which an officer chooses today.
         """
         path, query = f"/redaction/api/v1/documents/{document}/risks", {"audience": whole.FATHER}
         risks = self.approver.api("GET", path, params=query)["risks"]
-        questions = []
-        for risk in risks:
-            is_open = bool(risk["open_for"])
-            is_asked_anew = is_open and risk["kind"] in BY_PARAGRAPH
-            questions.append(("" if is_asked_anew else risk["id"], risk["kind"], is_open))
-        return questions
+        return [
+            (risk["id"], risk["kind"], bool(risk["open_for"]))
+            for risk in risks
+            if risk["kind"] not in OLDER_KINDS
+        ]
 
     def describe(self) -> dict[str, Any]:
         """Return all that an upgrade must leave as it is."""
@@ -130,7 +129,7 @@ def test_labels_keeps_answers_and_indexes_of_the_fifth_release_resolve(tmp_path:
     release, settings = extract_release(RELEASE, tmp_path), fresh_settings(tmp_path / "data")
     assert lockgate(release, settings, "--version").split()[-1] == "0.5.0"
     with run_site(release, settings):
-        story = ReviewStory(players(settings), lambda _line: None)
+        story = whole.AnyReleaseStory(players(settings), lambda _line: None)
         for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
             step()
         case = Case(story)

@@ -6,7 +6,9 @@ from typing import Any
 
 from services.intake.domain.dispatch import UNSENT, Dispatch
 from services.intake.domain.documents.uploads import Upload
+from services.intake.handlers.case_records import Recording
 from services.intake.review.handlers.correspondence.dispatch import words_of
+from services.intake.review.handlers.publication.publishing import candidate
 from shared.contracts.envelope import Event
 from shared.domain.document_names import REPORT
 from shared.domain.ids import new_id
@@ -21,6 +23,13 @@ BLOG = {"why": "somebody-can-be-identified", "reason": "A blog names the Doyle f
 FIRST = b"%PDF the first version"
 
 
+def see_todays_changes(at: Any, person: str = MANAGER) -> str:
+    """Return the receipt for the changes of the copy that a review would publish now."""
+    with at.unit() as uow:
+        edition = candidate(Recording(at.case, person, uow, at.desk)).edition
+    return give_receipt("changes", person, at.case, edition.id if edition else "", at.vault)
+
+
 class Publishing(Review):
     """``public`` is a reader who never signed in."""
 
@@ -32,10 +41,12 @@ class Publishing(Review):
         """It is the morning of that day."""
         self.clock.at = datetime(year, month, day, 10, tzinfo=UTC)
 
-    def call(self, *given: Any) -> Any:
-        """A second passes before each step."""
+    def call(self, method: str, step: str, body: Any, person: str = MANAGER) -> Any:
+        """A second passes before each step. Whoever publishes has read today's copy's changes."""
         self.clock.move(seconds=1)
-        return super().call(*given)
+        if (method, step) == ("POST", "publication"):
+            body = {"receipt": see_todays_changes(self, person), **body}
+        return super().call(method, step, body, person)
 
     def tell(self, kind: str, **body: Any) -> None:
         """Intake hears this from another service."""

@@ -3,6 +3,7 @@
 import html
 import io
 import re
+from contextlib import suppress
 from dataclasses import replace
 from io import BytesIO
 from typing import Any
@@ -10,8 +11,8 @@ from typing import Any
 import pypdf
 from pdfminer.high_level import extract_text
 
-from services.commands.demo.stories.client import Player, wait_for
-from services.commands.demo.stories.judgement import redact_the_rest
+from services.commands.demo.stories.client import Player, StoryError, wait_for
+from services.commands.demo.stories.judgement import read_copies, redact_the_rest
 from services.commands.demo.stories.story import Story
 from services.intake.domain.family_letters import TELEPHONE, Letterhead, suggested
 from tests.builders.intake.room import CONTENT
@@ -47,7 +48,9 @@ def submit(story: Story, place: str) -> None:
 
 
 def approve(player: Player, place: str, audience: str) -> Any:
-    """Answer for what remains visible, and approve."""
+    """Read the copy, answer for what remains visible, and approve. Return the last answer."""
+    with suppress(StoryError):  # Whoever may not read it must be refused the approval too.
+        read_copies(player, place, [audience])
     risks = player.api("GET", f"{place}/risks", params={"audience": audience})["risks"]
     answers = [{"risk": one["id"], "reason": "needed-for-learning"} for one in risks]
     if answers:

@@ -2,9 +2,11 @@
 
 from datetime import datetime
 
-from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.client import Player, wait_for
+from services.commands.demo.stories.judgement import read_changes
 from services.commands.demo.stories.story import Story
 from services.intake.review.handlers.papers.word_files import Passage, word_file
+from tests.builders.intake.publications import CHECKS
 from tests.builders.journeys.own_documents import approve, page, submit
 
 
@@ -34,3 +36,9 @@ def proved_for_the_public(story: Story, text: str) -> None:
     assert 'value="PUBLIC"' in page(approver, f"/redaction/documents/{made['id']}/approval")
     assert approve(approver, place, "PUBLIC").ok
     wait_for("the edition", lambda: manager.api("GET", f"{path}/publishing")["sha256"])
+
+
+def publish(manager: Player, case: str) -> None:
+    """Read the public's copy and its changes, and publish it."""
+    receipt = wait_for("the changes", lambda: read_changes(manager, case))
+    manager.api("POST", f"/api/v1/cases/{case}/publication", json={**CHECKS, "receipt": receipt})

@@ -11,9 +11,11 @@ from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.withholding.secret_records import SecretSearch
 from services.redaction.domain.withholding.withheld import Passage
 from services.redaction.earlier_data.conversions import convert_cases
+from services.redaction.handlers.approving import approved_selections
 from services.redaction.handlers.reading import readings
 from services.redaction.handlers.rules.repeats import checked_pages
 from services.redaction.handlers.rules.withholding import secret_files
+from services.redaction.web import desk
 
 ADDED = {
     CaseRegister: ("relatives", "copies_checked", "release"),
@@ -45,6 +47,17 @@ def forget_new_columns(site):
             for row in uow.find(kind):
                 uow.save(replace(row, **dict.fromkeys(names)))
         uow.commit()
+
+
+@contextmanager
+def approving_alone():
+    """Let a program approve as up to release 0.7.0: with no officer's choice, and unfetched."""
+    with pytest.MonkeyPatch.context() as old:
+        old.setattr(approved_selections, "require_submitted", lambda *_: None)
+        old.setattr(desk, "require_submitted", lambda *_: None)
+        old.setattr(desk, "require_confirmed", lambda *_: None)
+        old.setattr(desk, "is_read_as_copy", lambda *_, **__: False)
+        yield
 
 
 @contextmanager

@@ -11,6 +11,7 @@ from unittest.mock import patch
 from flask import Flask, g
 
 from services.redaction.bootstrap import RECORDS
+from services.redaction.domain.passages.selections import SHOWN
 from services.redaction.domain.reading.model import (
     Block,
     BlockKind,
@@ -36,7 +37,11 @@ from services.redaction.domain.records import (
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.engine.copies.signing import signed_pdf
 from services.redaction.handlers.approving import approvals
+from services.redaction.handlers.approving.approved_selections import load_selections
 from services.redaction.handlers.approving.board import waiting_work
+from services.redaction.handlers.approving.passages import choosing
+from services.redaction.handlers.approving.passages.first_choices import add_first_choices
+from services.redaction.handlers.approving.passages.relatives_record import RelativesRecord
 from services.redaction.handlers.approving.questions import clearance, second_views
 from services.redaction.handlers.approving.questions.clearance import Answered, Clearance
 from services.redaction.handlers.approving.typed_text import decision_texts
@@ -403,6 +408,7 @@ class Room:
 
     def approve(self, document: str, *audiences: str, person: str = APPROVER) -> list[str]:
         """Approve for audiences (for a reviewer unless told); editions are built by ``work``."""
+        self.choose_passages(document, *audiences)
         chosen = [Audience.parse(one) for one in audiences or ("REVIEWER",)]
         return self.do(
             approvals.approve, document, chosen, clearance=self.look(document, *audiences),
@@ -418,6 +424,7 @@ class Room:
 
     def answer(self, document: str, *audiences: str, person: str = APPROVER) -> int:
         """Answer every residual risk that these audiences' editions carry."""
+        self.choose_passages(document, *audiences)
         looked = self.look(document, *audiences)
         given = [
             Answered(one.risk.id, "page-confirmed" if one.risk.page else "needed-for-learning")
@@ -428,15 +435,14 @@ class Room:
             clock=self.clock,
         )  # fmt: skip
 
-    def answer_passages(self, document: str, *audiences: str) -> int:
-        """Choose every passage of a record as a program does, and leave other questions open."""
-        looked = self.look(document, *audiences)
-        passages = [asked.risk for asked in looked.risks if asked.risk.chooses]
-        given = [Answered(risk.id, "needed-for-learning") for risk in passages]
-        return self.do(
-            clearance.answer_risks, looked, given, person=APPROVER, vault=self.vault,
-            clock=self.clock,
-        )  # fmt: skip
+    def choose_passages(self, document: str, *audiences: str) -> None:
+        """The officer shows the relatives among them all that is undecided, and sends that on."""
+        with self.units() as uow:
+            review = uow.get(Review, document)
+            relatives = load_selections(review, map(Audience.parse, audiences), uow)
+        for relative in relatives:
+            record = self.act(Desk.open_record, document, relative)
+            self.act(partial(_show_undecided, record))
 
     def see_pages(self, document: str, person: str = APPROVER) -> None:
         """Be shown every page as a second reader."""
@@ -488,6 +494,24 @@ class Room:
         place = editions.edition_context(edition)
         source = self.vault.open(edition.object, place, Actor("test", "test"))
         return b"".join(source.chunks())
+
+
+def _show_undecided(record: RelativesRecord, desk: Desk) -> None:
+    add_first_choices(record)
+    shown = [
+        choice
+        for position in record.positions
+        if position.needs_decision
+        for choice in choosing.choose(
+            position, position.file.list_undecided(position.number), SHOWN
+        )
+    ]
+    if shown or not record.selection.is_sent_on:
+        with desk.units() as uow:
+            changes = choosing.Changes(record, OFFICER, uow)
+            changes.choose(shown)
+            changes.submit()
+            uow.commit()
 
 
 def _open_case_with_seeded_salt(event: Event, uow, *, vault) -> None:

@@ -4,7 +4,7 @@ import io
 import json
 import re
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from hashlib import sha256
 from html import unescape
@@ -35,15 +35,29 @@ SEAT = {"seat": "la", "body": "Wharfedale Borough Council"}
 STAFF = ("manager", "panel", "redaction-officer", "hospital-officer", "auditor", "administrator")
 RECIPIENTS = ("reviewer", "family-one", "family-two", "la-partner")
 PERSONAL = re.compile(r"/(releases|chronology|taking-part|decision)\b")
-NEVER_THE_SAME = re.compile(r"(/log/entries|/log/checkpoint|/report-outline|\.ics|\.xlsx)$")
-"""The log grows with each reading. The rest are stamped with the time, and store nothing."""
+NEVER_THE_SAME = re.compile(
+    r"(/log/entries|/log/checkpoint|/report-outline|/publishing/preview|\.ics|\.xlsx)$"
+)
+"""The log grows with each reading. The rest have the time or a new receipt, and store nothing."""
+
+
+class AnyReleaseStory(ReviewStory):
+    """Today's story, which an earlier release can be asked to play too."""
+
+    def _choose_and_read(self, place: str, audiences: Sequence[str]) -> None:
+        """Up to 0.7.0 a program had no such steps, and its answers chose a relative's passages."""
+        described = self.players["approver"].api("GET", "/redaction/api/v1/openapi.json")
+        if "/api/v1/documents/{document}/copies" in described["paths"]:
+            super()._choose_and_read(place, audiences)
 
 
 def resume_story(settings: Settings) -> ReviewStory:
     """The demo's people on its first case, the only one with requests."""
     people = players(settings)
     (asked,) = people["hospital-officer"].api("GET", "/api/v1/requests")
-    return ReviewStory(people, lambda _: None, asked["case"], requests={"hospital": asked["id"]})
+    return AnyReleaseStory(
+        people, lambda _: None, asked["case"], requests={"hospital": asked["id"]}
+    )
 
 
 def upload_passage(story: ReviewStory, opening: str) -> str:
@@ -216,7 +230,7 @@ def read_as_guest(story: ReviewStory, guest: dict[str, str]) -> Any:
 
 
 def check_passage_is_the_cases(story: ReviewStory, note: str) -> None:
-    """The same sentence in a new document stops its approval, with all else answered."""
+    """The same sentence in a new document is withheld there too, and no answer gives it to him."""
     document = upload_passage(story, "A later note was added to the file.")
     replace(story, documents=[document]).decide_redactions()
     approver, path = story.players["approver"], f"/redaction/api/v1/documents/{document}"
@@ -227,7 +241,9 @@ def check_passage_is_the_cases(story: ReviewStory, note: str) -> None:
         answers = [{"risk": other["id"], "reason": "needed-for-learning"}]
         approver.api("POST", f"{path}/risks", json={"audiences": [FATHER], "answers": answers})
     refused = approver.attempt("POST", f"{path}/approvals", json={"audiences": [FATHER]})
-    assert refused.json()["code"] == "risks-unanswered"
+    assert refused.json()["code"] == "passages-not-submitted"
+    listed = approver.api("GET", f"{path}/passages", params={"audience": FATHER})["passages"]
+    assert [passage["state"] for passage in listed] == ["undecided", "withheld"]
     assert approver.api("GET", path)["editions"] == []
     source = read_page(story, "redaction-officer", f"/redaction/documents/{note}/withhold")
     number = re.search(r"\bH-\d+", source)[0]

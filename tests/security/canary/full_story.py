@@ -9,6 +9,7 @@ from urllib.parse import urlencode
 
 import lxml.html
 
+from services.commands.demo.stories.judgement import show_undecided
 from services.intake.people.team import TeamMember
 from services.redaction.domain.passages.selection_records import Selection
 from services.redaction.domain.records import SpotState
@@ -44,6 +45,7 @@ class FullStory(Story):
         self.answer_public_request()
         self.answer_subject_access(self.share_twin_scans())
         self.choose_passages()
+        self.choose_by_program()
         self.share_unasked_copies()
         self.give_reviewer_a_name()
         self.bring_in_case()
@@ -122,6 +124,30 @@ class FullStory(Story):
             assert person.send("POST", address, form=form).status_code == 303
         form = _read_form(case.approver, checking) | {"do": "send-back", "note": PHRASE}
         self.fill(case.approver, checking, **form)
+
+    def choose_by_program(self) -> None:
+        """The officer's program shows Father B two passages, and the second reader leaves one out.
+
+        A second record is left waiting for her, so that its copy can still be fetched.
+        """
+        case, query = self.first, urlencode({"audience": FATHER_B})
+        chosen, unchosen = self.mark("chosen passage"), self.mark("unchosen passage")
+        texts = (f"Further {chosen} call.\n\nLater {unchosen} call.", f"Last {unchosen} call.")
+        for text in texts:
+            document = self._upload_file(case, "school", "txt", text)
+            place = f"/redaction/api/v1/documents/{document}"
+            case.officer.call("POST", f"{place}/decisions/rest")
+            case.officer.call("POST", f"{place}/submission")
+            listed = case.officer.call("GET", f"{place}/passages?{query}")
+            choices = show_undecided(listed, FATHER_B)
+            version = case.officer.post(f"{place}/passages", **choices)["version"]
+            if chosen in text:
+                going = [{"passage": listed["passages"][1]["id"]}]
+                sent = {"audience": FATHER_B, "version": version, "leave_out": going}
+                case.approver.post(f"{place}/passages/check", **sent)
+                self._choose_and_read(case, place, [FATHER_B])
+                case.approver.post(f"{place}/approvals", audiences=[FATHER_B])
+        self.links.append(f"{place}/copies?{query}")
 
     def share_unasked_copies(self) -> None:
         """Father B has copies as an upgrade finds them: with a passage that went unasked.

@@ -46,6 +46,9 @@ UNMARKED = {
         redaction/labels.into,names,stranger redaction/documents/case-search.words
         redaction/documents/second-reading.pages,seen
         redaction/documents/places.secrets cases/find.words library/export.recipient
+        redaction/documents/copies.audiences,receipt
+        redaction/documents/passages.audience,leave_out,show,version
+        redaction/documents/passages/check.audience,leave_out
         redaction/assignments.documents,person
         redaction/recipients.audiences,documents""",
     "It belongs to the installation's directory, not to a case": """

@@ -1,10 +1,12 @@
 """Two cases with different staff, from referral to publication, and a national review of both."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 from urllib.parse import urlencode, urlsplit
 
+from services.commands.demo.stories.judgement import show_undecided
 from services.commands.demo.stories.story import DECISION
 from services.intake.domain.case_records import FieldType
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
@@ -83,6 +85,8 @@ class Story:
         self.arguments: list[dict[str, Any]] = []
         self.addresses: list[str] = []
         """Addresses that answer only to the whole of their query, which everybody tries."""
+        self.links: list[str] = []
+        """Addresses that programs put together, whose queries are tried like those of links."""
         self.requests: dict[str, str] = {}
         self.releases: dict[str, str] = {}
         self.records: dict[str, str] = {}
@@ -324,6 +328,7 @@ class Story:
             decision = {"proposals": coming, "state": "accepted"}
             case.officer.call("POST", f"{place}/decisions", json=decision)
         case.officer.call("POST", f"{place}/submission")
+        self._choose_and_read(case, place, audiences)
         query = urlencode({"audience": audiences}, doseq=True)
         asked = [
             r for r in case.approver.call("GET", f"{place}/risks?{query}")["risks"] if r["open_for"]
@@ -338,6 +343,21 @@ class Story:
         editions = case.approver.call("GET", place)["editions"]
         self.arguments.append({"document": document, "item": editions[0]["item"]})
         assert {e["audience"] for e in editions if e["state"] == "proved"} >= {*audiences}, editions
+
+    def _choose_and_read(self, case: Case, place: str, audiences: Sequence[str]) -> None:
+        """Relatives are shown every passage, and their copies and the public's are confirmed."""
+        relatives = [audience for audience in audiences if audience.startswith("FAMILY")]
+        for relative in relatives:
+            listed = case.officer.get(f"{place}/passages?{urlencode({'audience': relative})}").json
+            is_record = listed.get("code") != "not-a-record"
+            if is_record and (choices := show_undecided(listed, relative)):
+                case.officer.post(f"{place}/passages", **choices)
+        to_read = relatives + [audience for audience in audiences if audience == "PUBLIC"]
+        query, unconfirmed = urlencode({"audience": to_read}, doseq=True), len(to_read)
+        while unconfirmed:
+            receipt = case.approver.call("GET", f"{place}/copies?{query}")["receipt"]
+            confirmed = case.approver.post(f"{place}/copies", audiences=to_read, receipt=receipt)
+            unconfirmed = confirmed["unconfirmed"]
 
     def _approve_newest(self, *audiences: str) -> None:
         listed = self.first.officer.call("GET", f"/redaction{self.first.api}/documents")
@@ -461,7 +481,12 @@ class Story:
         """The report goes to the national bodies and on the public page."""
         self.add_record("publication-plan", planned_on=self.day(1))
         self.add_record("publication-copies", way="outside", sent_on=self.day(-21))
-        self.add_record("publication", checks=["agreed", "legal", "family"])
+        preview = self.manager.call("GET", f"{self.first.api}/publishing/preview")
+        path = f"/redaction/api/v1/documents/{preview['document']}/public-changes"
+        changes = f"{path}?{urlencode({'receipt': preview['receipt']})}"
+        self.links.append(changes)
+        receipt = self.manager.call("GET", changes)["receipt"]
+        self.add_record("publication", checks=["agreed", "legal", "family"], receipt=receipt)
 
     def open_second_case(self) -> None:
         """Other staff have a case with secrets of its own, which the police sent."""

@@ -86,6 +86,8 @@ class Sweep:
                 self.parameters[route.path][name] = {}
                 for value in one.choices:
                     self._learn_value(route, "", name, value)
+        for address in story.links:
+            self.learn_link(address)
 
     def take_sightings(self) -> Sightings:
         """All that was seen; starts afresh."""

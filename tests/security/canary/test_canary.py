@@ -15,6 +15,7 @@ from tests.security.canary.stages import Canary
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr", "with_model")]
 SHOWN_TO_THE_MANAGER = {
     "/redaction/documents/<document>/public-changes": "text of the report",
+    "/redaction/api/v1/documents/<document>/public-changes": "text of the report",
     "/redaction/cases/<case>/unasked-copies/<edition>": "unasked note",
     "/redaction/cases/<case>/unasked-copies/<edition>/pages/<int:page>.png": "unasked scan",
 }

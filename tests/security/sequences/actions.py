@@ -283,10 +283,19 @@ def approve_if_chosen(case: Case, name: str, recipient: str) -> None:
 
 
 def _approve(case: Case, name: str, recipient: str) -> None:
-    """They give a reason for whatever is asked and has no answer yet."""
+    """They read the copy, and give a reason for whatever is asked and has no answer yet.
+
+    Unless another step has chosen a relative's passages, the officer first shows him all of them.
+    """
     require(name in case.list_documents(_SENT_ON) and recipient in case.model.recipients)
     model, audiences = case.model, [AUDIENCES[recipient]]
     document = model.documents[name]
+    if recipient not in document.left_out and case.choose_the_rest(name, recipient):
+        model.ever_chosen.update(product([recipient], document.file.marks))
+        document.chosen[recipient] = True
+    notes = case.confirm_copies(name, recipient)
+    for mark in set(NEIGHBOURS).intersection(papers.find_in_text(" ".join(notes))):
+        model.shown |= document.file.find_passages(mark)
     asked = case.ask_about(name, "approver", "GET", "/risks", query_string={"audience": audiences})
     registered = model.registered & document.file.marks
     places = {m: {(recipient, p) for p in document.file.find_passages(m)} for m in registered}
@@ -297,8 +306,6 @@ def _approve(case: Case, name: str, recipient: str) -> None:
         model.answered.update(*(places[m] for m in _find_asked(case, name, registered, risks)))
         for mark in _find_asked(case, name, NEIGHBOURS, risks):
             model.shown |= document.file.find_passages(mark)
-    if recipient not in document.left_out:  # Without an officer, the answers choose.
-        model.ever_chosen.update(product([recipient], document.file.marks))
     case.ask_about(name, "approver", "POST", "/approvals", json={"audiences": audiences})
     shown = [one for one in asked["risks"] if one["kind"] == "secret-shown"]
     document.approvals[recipient] = Approval(

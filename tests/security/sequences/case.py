@@ -5,6 +5,7 @@ from typing import Any
 
 from werkzeug.test import TestResponse
 
+from services.commands.demo.stories.judgement import show_undecided
 from shared.contracts.marks import Mark
 from shared.domain.ids import new_id
 from shared.ports.vault import Actor, ObjectContext
@@ -133,6 +134,40 @@ class Case:
     def ask_about(self, name: str, person: str, method: str, path: str = "", **how: Any) -> Any:
         """The same about a document."""
         return self.ask(person, method, f"/documents/{self.make_id(name)}{path}", **how)
+
+    def choose_the_rest(self, name: str, whom: str) -> bool:
+        """The officer shows a relative all that is undecided in a record, and sends that on.
+
+        Return whether there was anything to do. There is not for a paper, or for anybody else.
+        """
+        audience = AUDIENCES.get(whom, whom)
+        path = f"/documents/{self.make_id(name)}/passages"
+        if not audience.startswith("FAMILY:"):
+            return False
+        officer, query = self.make_id("officer"), {"audience": audience}
+        listed = self.exchange.ask("redaction", officer, "GET", path, query_string=query)
+        if listed.json.get("code") == "not-a-record":
+            return False
+        choices = show_undecided(read_answer(listed), audience)
+        if choices:
+            self.ask("officer", "POST", path, json=choices)
+        return bool(choices)
+
+    def confirm_copies(self, name: str, whom: str) -> list[str]:
+        """The second reader fetches and confirms the copy of a relative or the public.
+
+        Return the notes that stood beside its passages.
+        """
+        audience, notes = AUDIENCES.get(whom, whom), []
+        query, unconfirmed = {"audience": audience}, audience.startswith(("FAMILY", "PUBLIC"))
+        while unconfirmed:
+            fetched = self.ask_about(name, "approver", "GET", "/copies", query_string=query)
+            notes += [note for passage in fetched["passages"] for note in passage["notes"]]
+            sent = {"audiences": [audience], "receipt": fetched["receipt"]}
+            confirmed = self.ask_about(name, "approver", "POST", "/copies", json=sent)
+            unconfirmed = confirmed["unconfirmed"]
+            assert fetched["receipt"] or not unconfirmed, "nothing was given to confirm"
+        return notes
 
     def ask_storage(self, person: str, method: str, path: str, **how: Any) -> TestResponse:
         """The answer of storage's API."""

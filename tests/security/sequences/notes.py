@@ -10,6 +10,7 @@ from services.redaction.domain.records import Edition, EditionState
 from services.redaction.handlers.documents.reviews import edition_context
 from shared.domain.ids import new_id
 from shared.ports.vault import Actor, ObjectContext
+from tests.builders.redaction.older_cases import approving_alone
 from tests.security.sequences.case import AUDIENCES, Case, read_answer
 from tests.security.sequences.exchange import READ, Exchange
 from tests.security.sequences.screens import Choosing
@@ -175,7 +176,18 @@ class Notes(Case):
         return [one for one in asked["risks"] if one["open_for"]]
 
     def approve(self, name, whom):
-        """Pass whatever is asked, as a tired second reader would, and have the copy built."""
+        """Pass whatever is undecided or asked, as two tired readers would, and have it built."""
+        self.choose_the_rest(name, whom)
+        self.confirm_copies(name, whom)
+        self._answer_and_approve(name, whom)
+
+    def share_alone(self, name, whom="father"):
+        """Give a relative a whole record as an earlier release could: with no officer's choice."""
+        self.submit(name)
+        with approving_alone():
+            self._answer_and_approve(name, whom)
+
+    def _answer_and_approve(self, name, whom):
         sent = {"audiences": [AUDIENCES[whom]]}
         if risks := self.list_questions(name, whom):
             answers = [{"risk": one["id"], "reason": "needed-for-learning"} for one in risks]

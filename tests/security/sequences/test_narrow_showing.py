@@ -2,7 +2,7 @@
 
 from services.redaction.domain.detection.found_names import FileFindings
 from services.redaction.domain.records import ItemPrint
-from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
+from services.redaction.domain.second_reading.residual import ABOUT_SENTENCES
 from tests.security.sequences.notes import case, exchange
 
 __all__ = ["case", "exchange"]
@@ -18,7 +18,7 @@ def _keep(case, words):
 
 def _is_asked(case, name, words, whom="father"):
     at = case.locate(name, words)
-    asked = (one for one in case.list_questions(name, whom) if one["kind"] not in BY_PARAGRAPH)
+    asked = (one for one in case.list_questions(name, whom) if one["kind"] not in ABOUT_SENTENCES)
     places = (place for one in asked for place in one["places"])
     return any(start < at["end"] and at["start"] < end for start, end in places)
 

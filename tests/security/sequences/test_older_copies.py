@@ -1,7 +1,5 @@
 """A relative's copy that an earlier release made with a passage that nobody was asked about."""
 
-from dataclasses import replace
-
 import lxml.html
 import pytest
 
@@ -9,11 +7,12 @@ from services.redaction.domain.copies.approved import ApprovedCopy
 from services.redaction.domain.passages.selection_records import Selection
 from services.redaction.domain.records import Review, RiskAnswer
 from services.redaction.domain.second_reading.records import PassageAnswer
-from services.redaction.domain.second_reading.residual import RiskKind, make_risk
+from services.redaction.domain.second_reading.residual import name_risk
 from services.redaction.earlier_data.forecast import name_unasked_copies
 from services.redaction.handlers.approving.questions.passage_answers import name_answer
 from shared.domain.copies.closing_reasons import TOLD_TO_READERS
 from tests.builders.redaction.older_cases import CONVERT, mark_as_older
+from tests.security.sequences.case import Refusal
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import Checking, Choosing
 
@@ -26,9 +25,27 @@ FATHER = "FAMILY:Father"
 
 
 def share(case, name, paragraphs):
-    """Give the father a note."""
+    """Give the father a note, with no officer's choice."""
     case.upload(name, "\n\n".join(paragraphs))
-    case.share(name)
+    case.share_alone(name)
+
+
+def store_answer(review, risk, kind, uow):
+    """Store that the second reader let the father read what a question was about."""
+    answer = RiskAnswer(
+        id=name_answer(review, FATHER, risk),
+        document=review.id,
+        case=review.case,
+        version=review.version,
+        audience=FATHER,
+        risk=risk,
+        kind=kind,
+        answer="needed-for-learning",
+        sealed_note=b"",
+        answered_by="approver",
+        answered_at=review.submitted_at,
+    )
+    uow.add(answer)
 
 
 def store_as_before(case, name, asked=(ASKED,)):
@@ -36,17 +53,15 @@ def store_as_before(case, name, asked=(ASKED,)):
     places = [case.locate(name, paragraph) for paragraph in asked]
     document = case.make_id(name)
     with case.exchange.units() as uow:
-        review, answer = uow.get(Review, document), uow.find(RiskAnswer, document=document)[0]
+        review = uow.get(Review, document)
         for kind in (ApprovedCopy, Selection, RiskAnswer):
             for stored in uow.find(kind, document=document):
                 uow.remove(kind, stored.id)
         for stored in uow.find(PassageAnswer, case=case.id):
             uow.remove(PassageAnswer, stored.id)
         for place in places:
-            kind = RiskKind.SUBJECT_UNKNOWN
-            risk = make_risk(place["item"], kind, [(place["start"], place["end"])]).id
-            key = name_answer(review, FATHER, risk)
-            uow.add(replace(answer, id=key, risk=risk, kind=str(kind), passages=None))
+            risk = name_risk(place["item"], "subject-unknown", [(place["start"], place["end"])])
+            store_answer(review, risk, "subject-unknown", uow)
         uow.commit()
 
 
@@ -80,6 +95,12 @@ def list_rows(case):
     """Return the reference and the relative of each listed copy."""
     rows = open_list(case).xpath("//tbody/tr")
     return [(row[0].text.split()[0], row[1].text) for row in rows]
+
+
+def list_states(case, name="note"):
+    """Return what an officer finds chosen for the father, by the words of each passage."""
+    listed = case.ask_about(name, "officer", "GET", "/passages", query_string={"audience": FATHER})
+    return {passage["text"]: passage["state"] for passage in listed["passages"]}
 
 
 def close_all(case):
@@ -153,8 +174,7 @@ def test_a_closed_copy_waits_for_an_officer_and_only_its_answers_count(older):
     assert "review.waiting" in said
     assert "review.submitted" not in said
     assert (said["document.progress"].body["total"]) == 1
-    [question] = older.list_questions("note", "father")
-    assert question["places"][0][0] == older.locate("note", UNASKED)["start"]
+    assert list_states(older) == {ASKED: "shown", UNASKED: "undecided"}
 
     Choosing(older, "note").submit()
     Checking(older, "note").confirm_all()
@@ -162,7 +182,7 @@ def test_a_closed_copy_waits_for_an_officer_and_only_its_answers_count(older):
     assert UNASKED not in older.read("note")
 
 
-def test_a_program_can_answer_for_the_unasked_passage_of_a_closed_copy(older):
+def test_programs_can_choose_the_unasked_passage_of_a_closed_copy(older):
     """The same copy is then made again, and is not listed."""
     close_all(older)
     older.approve("note", "father")
@@ -172,8 +192,9 @@ def test_a_program_can_answer_for_the_unasked_passage_of_a_closed_copy(older):
 
 
 def test_a_copy_is_listed_until_two_people_have_chosen_its_passages(older):
-    """Approving it again asks nobody about the passage."""
-    older.approve("note", "father")
+    """The second reader alone cannot approve it again."""
+    with pytest.raises(Refusal):
+        older.ask_about("note", "approver", "POST", "/approvals", json={"audiences": [FATHER]})
     Choosing(older, "note").submit()
     assert list_rows(older) == [("H-01", "Father")]
 
@@ -225,3 +246,54 @@ def test_the_manager_decides_only_about_a_copy_whose_source_is_destroyed(older):
     assert let_him_read(older) == 303
     assert UNASKED in older.read("note")
     assert list_rows(older) == []
+
+
+# --- answers of releases 0.6.0 and 0.7.0 ----------------------------------------------------------
+def answer_passages(case, name, kinds):
+    """Store answers as those releases did, for the passages with these words and guessed kinds."""
+    places = {words: case.locate(name, words) for words in kinds}
+    with case.exchange.units() as uow:
+        review = uow.get(Review, case.make_id(name))
+        for words, place in places.items():
+            ranges = [(place["start"], place["end"])]
+            risk = "p" + name_risk(f"passage of {place['item']}", kinds[words], ranges)[1:]
+            store_answer(review, risk, kinds[words], uow)
+        mark_as_older(case.id, uow)
+        uow.commit()
+
+
+def test_what_a_program_answered_for_is_what_an_officer_starts_from(case):
+    """Whatever kind was guessed, and without what was withheld. It still needs the officer."""
+    partly = "The porch was cold. The lodger keeps a shotgun under the stairs."
+    case.upload("note", f"{ASKED}\n\n{UNASKED}\n\n{partly}")
+    case.withhold("note", "The lodger keeps a shotgun under the stairs.")
+    case.submit("note")
+    answer_passages(case, "note", {ASKED: "about-a-child", partly: "other-person"})
+    upgrade(case)
+
+    assert list_states(case) == {ASKED: "shown", UNASKED: "undecided", partly: "shown"}
+    with pytest.raises(Refusal):
+        case.ask_about("note", "approver", "POST", "/approvals", json={"audiences": [FATHER]})
+    case.ask_about("note", "approver", "DELETE", "/submission")
+    case.stop_withholding("note")
+    assert list_states(case)[partly] == "part"
+
+
+def test_a_copy_that_a_program_gave_stays_open_and_waits_for_an_officer_once_it_closes(case):
+    """She finds all of it chosen."""
+    share(case, "note", [ASKED, OTHER])
+    answer_passages(case, "note", dict.fromkeys([ASKED, OTHER], "subject-unknown"))
+    upgrade(case)
+    assert OTHER in case.read("note")
+    assert list_rows(case) == []
+
+    case.ask_about("note", "approver", "DELETE", "/submission")
+    case.change("note", "select", **case.locate("note", "parcel"))
+    case.submit("note")
+    [row] = case.ask("officer", "GET", f"/cases/{case.id}/board")["documents"]
+    assert (case.read("note"), FATHER in row["waiting"]) == ("", True)
+    assert case.exchange.said["document.progress"].body["total"] == 1
+
+    Choosing(case, "note").submit()
+    Checking(case, "note").confirm_all()
+    assert "was left with the caretaker" in case.read("note")

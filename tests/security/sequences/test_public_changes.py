@@ -124,3 +124,23 @@ def test_the_copy_opens_only_for_a_manager_who_previewed_it(case):
     for answer in refused:
         assert answer.status_code in {403, 404, 409}
         assert "liked reading" not in answer.text
+
+
+@pytest.mark.parametrize("names", [True, False])
+def test_a_program_gets_the_same_for_the_receipt_of_the_preview(case, names):
+    """It gets the author's words only if the manager may read them."""
+    _approve(case, SLIP, names=names)
+    manager, path = case.make_id("manager"), f"/documents/{case.make_id(NAME)}/public-changes"
+    assert case.exchange.ask("redaction", manager, "GET", path).json["code"] == "copy-not-previewed"
+
+    [edition] = case.ask_about(NAME, "officer", "GET")["editions"]
+    receipt = give_receipt("preview", manager, case.id, edition["id"], case.exchange.vault)
+    shown = case.ask("manager", "GET", path, query_string={"receipt": receipt})
+    assert "liked reading" in " ".join(shown["pages"])
+    assert shown["receipt"] not in {"", receipt}
+    if names:
+        [change] = shown["changes"]
+        assert (change["words"], change["written"]) == ("Tilly Doyle", SLIP)
+        assert "Tilly" not in change["published"]
+    else:
+        assert "Tilly" not in str(shown)

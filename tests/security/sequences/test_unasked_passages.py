@@ -1,7 +1,7 @@
 """Through the API, a relative gets no passage that nobody was asked about. Model-written texts.
 
-The second reader here is a program of release 0.5.0: it withholds what it is asked about and finds
-harmful, and passes the rest. What it is not asked about, it cannot withhold.
+The officer here is a program: it leaves out the passages that it is given and finds harmful, and
+shows the rest. What it is not given, it cannot leave out.
 """
 
 import io
@@ -33,21 +33,32 @@ def _write_word(*parts):
     return out.getvalue()
 
 
-def _withhold_if_asked(case, name, words, whom="father"):
-    """Leave out the whole of each question that is about these words, and submit the document."""
+def _list_passages(case, name, whom="father"):
+    query = {"audience": AUDIENCES[whom]}
+    return case.ask_about(name, "officer", "GET", "/passages", query_string=query)
+
+
+def _count_undecided(case, name):
+    return sum(passage["needs_decision"] for passage in _list_passages(case, name)["passages"])
+
+
+def _leave_out(case, name, words, whom="father", **why):
+    """Submit a document, and leave out the whole of each passage that has these words."""
     case.submit(name)
-    place = case.locate(name, words)
-    asked = [
-        question
-        for question in case.list_questions(name, whom)
-        if question["item"] == place["item"]
-        if any(start <= place["start"] < end for start, end in question["places"])
+    listed = _list_passages(case, name, whom)
+    going = [
+        {"passage": passage["id"], **why}
+        for passage in listed["passages"]
+        if words in passage["text"]
     ]
-    case.ask_about(name, "approver", "DELETE", "/submission")
-    for question in asked:
-        for start, end in question["places"]:
-            how = {"audiences": [AUDIENCES[whom]], "reason": "not-theirs"}
-            case.change(name, "withhold", item=question["item"], start=start, end=end, **how)
+    sent = {"audience": AUDIENCES[whom], "version": listed["version"], "leave_out": going}
+    case.ask_about(name, "officer", "POST", "/passages", json=sent)
+
+
+def _withhold_as_not_his(case, name, words):
+    """Leave words out as programs of earlier releases did, and submit the document."""
+    how = {"audiences": [AUDIENCES["father"]], "reason": "not-theirs"}
+    case.change(name, "withhold", **case.locate(name, words), **how)
     case.submit(name)
 
 
@@ -75,13 +86,8 @@ def test_every_passage_is_asked_about_whatever_its_words(case):
     case.upload("note", "\n\n".join(paragraphs))
     case.submit("note")
 
-    text = "\n".join(paragraphs)
-    asked = case.list_questions("note", "father")
-    assert {text[start:end] for risk in asked for start, end in risk["places"]} >= set(paragraphs)
-    sent = {"audiences": [AUDIENCES["father"]]}
-    path = f"/documents/{case.make_id('note')}/approvals"
-    answer = case.exchange.ask("redaction", case.make_id("approver"), "POST", path, json=sent)
-    assert answer.json["code"] == "risks-unanswered"
+    listed = _list_passages(case, "note")["passages"]
+    assert [passage["text"] for passage in listed if passage["needs_decision"]] == paragraphs
 
 
 _SAID = "Owen Doyle comes into the bedroom at night"
@@ -103,7 +109,7 @@ _OVER_A_PAGE_BREAK = [
 def test_what_a_child_said_goes_with_the_words_that_lead_in_to_it(case, kind, content):
     """They are one passage."""
     case.upload("note", content, kind=kind)
-    _withhold_if_asked(case, "note", "school nurse")
+    _leave_out(case, "note", "school nurse")
     case.approve("note", "father")
 
     assert "on time" in case.read("note")
@@ -117,7 +123,7 @@ def test_a_heading_goes_with_all_that_is_under_it(case):
         ("Meetings", "Heading 1"), HARMLESS, ("HIV treatment", "Heading 1"), treatment
     )
     case.upload("note", content, kind="docx")
-    _withhold_if_asked(case, "note", "tablets")
+    _leave_out(case, "note", "tablets")
     case.approve("note", "father")
 
     assert "Meetings" in case.read("note")
@@ -134,7 +140,7 @@ def test_a_photograph_goes_with_its_caption(case):
             case.change("note", "checked", item=item["id"], page=page)
     if spots := [spot["id"] for spot in seen["spots"]]:
         case.change("note", "spots", spots=spots, state="left")
-    _withhold_if_asked(case, "note", "Bruising")
+    _leave_out(case, "note", "Bruising")
 
     for whom in ("father", "reviewer"):
         sent = {"audiences": [AUDIENCES[whom]]}
@@ -159,7 +165,7 @@ def test_what_was_left_out_for_a_relative_is_asked_afresh_for_her_request(case):
     secret = "The caller from the corner shop asked not to be named."
     case.upload("note", f"{HARMLESS}\n\n{risk}\n\n{secret}")
     case.withhold("note", secret)
-    _withhold_if_asked(case, "note", "high risk")
+    _withhold_as_not_his(case, "note", risk)
     case.announce("requester.changed", request="request-1", audience="FAMILY:Father", open=True)
     case.settle()
 
@@ -172,14 +178,14 @@ def test_what_is_left_out_for_a_requester_herself_stays_out(case):
     """Whatever reason a program gives."""
     case.announce("requester.changed", request="request-1", audience="FAMILY:Mother", open=True)
     case.upload("note", f"{HIS}\n\nCarys Pugh came to the clinic.")
-    _withhold_if_asked(case, "note", "lithium", "mother")
+    _leave_out(case, "note", "lithium", "mother", reason="not-theirs")
     case.approve("note", "mother")
 
     assert "clinic" in case.read("note", "mother")
     assert "lithium" not in case.read("note", "mother")
 
 
-def test_an_answer_holds_only_on_the_same_page_and_in_a_corrected_version(case):
+def test_a_choice_holds_only_on_the_same_page_and_in_a_corrected_version(case):
     """In other company the same words may tell more."""
     page = f"{HARMLESS}\n\n{HIS}"
     case.upload("note", page)
@@ -189,17 +195,16 @@ def test_an_answer_holds_only_on_the_same_page_and_in_a_corrected_version(case):
     changed = "The school has a new head teacher."
     case.upload("twin", page)
     case.upload("letter", f"{changed}\n\n{HIS}")
+    asked = {name: _count_undecided(case, name) for name in ("twin", "letter")}
     case.upload("corrected", f"{changed}\n\n{HIS}", replaces="note")
-    asked = {
-        name: len(case.list_questions(name, "father")) for name in ("twin", "letter", "corrected")
-    }
+    asked["corrected"] = _count_undecided(case, "corrected")
     assert asked == {"twin": 0, "letter": 2, "corrected": 1}
 
 
 def test_what_is_merely_left_out_is_not_sought_in_other_words(case):
     """Only an exact repeat is a question in a paper."""
     case.upload("note", f"{HARMLESS}\n\n{HIS}")
-    _withhold_if_asked(case, "note", "lithium")
+    _withhold_as_not_his(case, "note", HIS)
     case.upload("paper-retold", "After his college breakdown, lithium was taken by the father.")
     case.upload("paper-quoted", HIS)
 
@@ -209,24 +214,18 @@ def test_what_is_merely_left_out_is_not_sought_in_other_words(case):
     ]
 
 
-def test_once_an_officer_has_chosen_no_answer_shows_more(case):
+def test_no_approval_shows_more_than_an_officer_has_sent_on(case):
     """Not while she is choosing, nor afterwards, nor in a corrected version."""
     text = f"{HARMLESS}\n\n{HIS}"
     case.upload("note", text)
     case.submit("note")
     sent = {"audiences": [AUDIENCES["father"]]}
-    answers = [
-        {"risk": r["id"], "reason": "consent-given"} for r in case.list_questions("note", "father")
-    ]
 
-    def post(name, path, **body):
+    def post(name, path):
         path = f"/documents/{case.make_id(name)}/{path}"
-        return case.exchange.ask(
-            "redaction", case.make_id("approver"), "POST", path, json=sent | body
-        )
+        return case.exchange.ask("redaction", case.make_id("approver"), "POST", path, json=sent)
 
     Choosing(case, "note").show("on time")
-    assert post("note", "risks", answers=answers).status_code == 404
     assert post("note", "approvals").json["code"] == "passages-not-submitted"
     give(case, "note")
     case.approve("note", "father")

@@ -6,12 +6,13 @@ import pypdfium2
 import pytest
 
 from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.passages.record_passages import split_passages
 from services.redaction.domain.register.entries import load_register
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.typeset.tabbed_lines import with_columns
 from services.redaction.engine.copies import pipeline
-from services.redaction.engine.recipients.paragraphs import gather_sentences
-from services.redaction.handlers.rules.passages.questions import PassageReader, ask_about_passages
+from services.redaction.engine.passages.hints import Hint
+from services.redaction.handlers.rules.passages.hints import find_hints
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.office.slides.pages import has_all_words
 from shared.domain.copies.audience import Audience
@@ -174,16 +175,15 @@ def test_a_genogram_of_which_anything_is_withheld_is_left_out(genogram, words):
     assert not {"husband", "infant", "wife"} & set(page.get_text_range().split())
 
 
-def test_a_genogram_is_a_question_for_a_relative_and_a_requester(genogram):
+def test_a_genogram_is_a_stop_for_a_relative(genogram):
     """Whatever its boxes say."""
-    mother = PassageReader(
-        "", Audience.parse("FAMILY:Mother"), (), REGISTER, (), (), frozenset(), ""
-    )
-    for_relative = [place for risk in ask_about_passages(genogram, mother) for place in risk.places]
-    for_requester = [place for place, _ in gather_sentences(genogram, [], [])]
-    for asked in (for_relative, for_requester):
-        passages = [genogram.text[start:end] for start, end in asked]
-        assert any(passage.startswith("[diagram 1]") for passage in passages)
+    hints = find_hints(genogram, [], Audience.parse("FAMILY:Mother"), REGISTER)
+    stopped = [
+        genogram.text[slice(*passage.text_ranges[0])]
+        for passage, own_hints in zip(split_passages(genogram), hints, strict=True)
+        if Hint.PICTURE in own_hints
+    ]
+    assert any(words.startswith("[diagram 1]") for words in stopped)
 
 
 def test_the_verifier_stops_a_copy_that_lost_one_word(monkeypatch):

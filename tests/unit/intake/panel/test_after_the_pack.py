@@ -18,6 +18,7 @@ from tests.builders.intake.case_start import Manager, boxes, summary, told
 from tests.builders.intake.decisions import Deciding
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
 from tests.builders.intake.site import Site
+from tests.builders.receipts import give_receipt
 from tests.plain_words import said
 
 SECRETARIAT, REVIEWER = "per-secretariat", "per-reviewer"
@@ -169,7 +170,7 @@ def test_each_later_clock_is_started_and_stopped_from_a_page(at):
     at.sends("breach-outcome", reported | {"reference": "IC-1", **boxes("decided_at", at.now)})
     are(C15="stopped")
 
-    at.deciding.approve(at.deciding.own_document(REPORT), "PUBLIC")
+    edition = at.deciding.approve(at.deciding.own_document(REPORT), "PUBLIC")
     planned = boxes("planned_on", at.now.date() + timedelta(days=14))
     at.sends("publication-plan", {"outcome": "report", **planned})
     are(C11="running")
@@ -177,7 +178,8 @@ def test_each_later_clock_is_started_and_stopped_from_a_page(at):
     notices_go()
     are(C11="stopped")
     at.site.clock.move(days=14)
-    checks = {"checks": ["agreed", "legal", "family"]}
+    receipt = give_receipt("changes", MANAGER, at.case, edition, at.site.vault)
+    checks = {"checks": ["agreed", "legal", "family"], "receipt": receipt}
     assert at.browser.api("POST", f"/cases/{at.case}/publication", json=checks).status_code == 201
     are(C10="stopped", C12="running", C16="stopped")
     at.site.clock.move(days=366)

@@ -1,5 +1,6 @@
 """The public's web page says what the published PDF says, for as long as that is public."""
 
+import base64
 import io
 import re
 from concurrent.futures import ThreadPoolExecutor
@@ -251,8 +252,8 @@ def test_another_version_than_the_one_previewed_is_not_published(at, pdf):
     assert "Another version" in at.manager.get(at.preview).text
 
 
-def test_a_browser_cannot_publish_until_the_manager_was_shown_the_changes(at):
-    """Neither the preview alone nor a colleague's look will do. A program needs no look."""
+def test_nobody_publishes_until_the_manager_was_shown_the_changes(at):
+    """Neither the preview alone nor a colleague's look will do, in a browser or from a program."""
     _, edition = at.copied()
     at.on(2027, 4, 7)
     form = f"/cases/{at.case}/publication"
@@ -269,13 +270,28 @@ def test_a_browser_cannot_publish_until_the_manager_was_shown_the_changes(at):
         assert answer.status_code == 422
         assert at.preview in answer.text
         assert "Publish now" not in answer.text
+        by_program = at.manager.api("POST", form, json={**CHECKS, "receipt": receipt})
+        assert "read its changes" in by_program.text
     same_site = {"Origin": "http://localhost", "Sec-Fetch-Site": "same-origin"}
     same_site["X-CSRFToken"] = at.manager.form_token(form)
     by_cookie = at.manager.client.post(f"/api/v1{form}", json=CHECKS, headers=same_site)
     assert "read its changes" in by_cookie.text
+    assert "read its changes" in at.manager.api("POST", form, json=CHECKS).text
     assert at.is_gone()
 
-    assert at.manager.api("POST", form, json=CHECKS).status_code == 201
+    sent = {**CHECKS, "receipt": at.see_changes(edition)}
+    assert at.manager.api("POST", form, json=sent).status_code == 201
+
+
+def test_a_program_previews_the_file_that_would_be_published(at, pdf):
+    """Only the manager may. The preview's own receipt publishes nothing."""
+    document, _ = at.copied(data=pdf)
+    at.on(2027, 4, 7)
+    preview = at.reads("publishing/preview")
+
+    assert (preview["document"], base64.b64decode(preview["pdf"])) == (document, pdf)
+    assert "its changes" in at.refused("publication", {**CHECKS, "receipt": preview["receipt"]})
+    assert at.call("GET", "publishing/preview", None, LA).status_code == 404
 
 
 def test_the_list_gives_the_title_of_the_published_copy(at, pdf):

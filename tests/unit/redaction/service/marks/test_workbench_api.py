@@ -8,7 +8,7 @@ import pytest
 from services.redaction.domain.reading.model import Block, BlockKind, Spot, SpotKind
 from services.redaction.domain.records import EditionState
 from services.redaction.domain.register.entries import load_register
-from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
+from services.redaction.domain.second_reading.residual import ABOUT_SENTENCES
 from services.redaction.engine.detection.verifier_matches import DETECT
 from services.redaction.handlers.deciding.marks import page_views
 from tests.builders.redaction.case_table import CaseTable
@@ -300,4 +300,4 @@ def test_what_the_sender_hid_is_kept_only_by_itself_and_then_asked_about(bench):
     black.decide([mark], "rejected")
     for audience in ("REVIEWER", "PANEL", "FAMILY:Mother"):
         kinds = {one.risk.kind for one in site.look("doc-2", audience).risks}
-        assert kinds - {"name-kept", *BY_PARAGRAPH} == {"hidden-by-sender"}
+        assert kinds - {"name-kept", *ABOUT_SENTENCES} == {"hidden-by-sender"}

@@ -12,7 +12,6 @@ from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.handlers.approving.questions import clearance
 from services.redaction.handlers.documents import by_document, parsed_readings
 from services.redaction.handlers.rules.case_rules import CaseRules
-from services.redaction.handlers.rules.passages import questions
 from services.redaction.handlers.rules.second_reading import file_questions
 from shared.adapters.database.unit_of_work import SqlUnitOfWork
 from shared.domain.errors import Refused
@@ -139,16 +138,14 @@ def test_control_a_wrong_key_is_seen(table, monkeypatch, fault):
 def test_showing_answering_and_approving_compute_once_and_are_each_logged(site, monkeypatch):
     """The reading and the register are opened on the log each time."""
     about_words = Mock(wraps=file_questions.residual_risks)
-    about_passages = Mock(wraps=questions._list_scopes)
     monkeypatch.setattr(file_questions, "residual_risks", about_words)
-    monkeypatch.setattr(questions, "_list_scopes", about_passages)
     for step in (site.look, site.answer, site.approve):
         before = len(site.vault.entries)
-        step("asked", MOTHER)
+        step("asked", "PUBLIC")
         logged = " ".join(str(one.entry.facts) for one in site.vault.entries[before:])
         assert site.items("asked")[0].reading in logged
         assert f"register.{CASE}" in logged
-    assert (about_words.call_count, about_passages.call_count) == (1, 1)
+    assert about_words.call_count == 1
 
 
 def test_only_a_changed_document_is_loaded_again(site):

@@ -7,7 +7,7 @@ from functools import partial
 import pytest
 
 from services.redaction.domain.records import Edition, EditionState, ProposalState, RiskAnswer
-from services.redaction.domain.second_reading.residual import BY_PARAGRAPH, RiskKind, make_risk
+from services.redaction.domain.second_reading.residual import ABOUT_SENTENCES, RiskKind, make_risk
 from services.redaction.earlier_data.kept_values import shows_unexplained_value
 from shared.domain.errors import Conflict
 from shared.ports.vault import Actor
@@ -69,7 +69,7 @@ def test_a_kept_name_needs_a_reason_for_every_recipient(site: Site, audience: st
     """It is one question, and approval waits for its answer."""
     keep(site, "Tilly Doyle")
     kinds = [one.risk.kind for one in site.look("doc-1", audience).risks]
-    assert [one for one in kinds if one not in BY_PARAGRAPH] == [KIND]
+    assert [one for one in kinds if one not in ABOUT_SENTENCES] == [KIND]
     with pytest.raises(Conflict) as refusal:
         site.approve("doc-1", audience)
     assert refusal.value.code == "risks-unanswered"

@@ -43,7 +43,7 @@ def site(make_database, clock) -> Site:
 def test_an_approver_answers_what_remains_visible_and_then_approves(site: Site):
     """Approve leads to the list, the list asks for every answer, and the answers stay to be read."""
     submitted(site, "doc-1", TELLING)
-    site.answer_passages("doc-1", "FAMILY:Mother")
+    site.choose_passages("doc-1", "FAMILY:Mother")
     approver = site.browser(APPROVER)
     text = approver.post(PATH, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
     assert "What remains visible in Document 1" in text

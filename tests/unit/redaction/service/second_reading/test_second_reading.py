@@ -143,7 +143,7 @@ def test_dates_that_differ_alike_are_one_line_and_a_withheld_passage_comes_first
 def test_approving_answers_the_questions_remembers_recipients_and_leads_on(site: Site):
     """Nothing is approved while a question is open; after the last document comes the board."""
     submitted(site, "doc-1", b"A journalist asked about Amelia.")
-    site.answer_passages("doc-1", *BOTH)
+    site.choose_passages("doc-1", *BOTH)
     second = submitted(site, "doc-2", PLAIN)
     approver = site.browser(APPROVER)
     assert ticked(approver.get(PAGE)) == []

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
+from services.redaction.domain.second_reading.residual import ABOUT_SENTENCES
 from services.redaction.handlers.rules.case_rules import CaseRules
 from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict, Refused
@@ -77,7 +77,9 @@ def test_two_people_lift_it_for_one_relative(site):
         with pytest.raises(Refused, match="own-work"):
             site.answer(document, AUNT, person=OFFICER)
     site.answer("doc-1", AUNT)
-    assert {one.risk.kind for one in site.look("doc-2", AUNT).risks if one.open_for} <= BY_PARAGRAPH
+    assert {
+        one.risk.kind for one in site.look("doc-2", AUNT).risks if one.open_for
+    } <= ABOUT_SENTENCES
     site.answer("doc-2", AUNT)
     for document in ("doc-1", "doc-2"):
         site.approve(document, AUNT)

@@ -122,7 +122,7 @@ def test_a_photograph_that_the_second_reader_withholds_is_withheld_in_its_twin(s
         site.approve("doc-2", FATHER)
     asked = site.browser(APPROVER).get(f"/documents/doc-2/release?audience={FATHER}")
     assert "Withheld from Father in Document 1" in asked
-    site.answer_passages("doc-2", FATHER)
+    site.choose_passages("doc-2", FATHER)
     assert "Main file, all of it" in site.browser(APPROVER).post(
         "/documents/doc-2/approval", "/documents/doc-2/approval", 200, audience=FATHER
     )
