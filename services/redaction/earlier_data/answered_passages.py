@@ -49,17 +49,15 @@ Range = tuple[int, int]
 def list_documents(case: str, uow: UnitOfWork) -> list[str]:
     """Return the documents in use for which such an answer may be stored."""
     in_use = [key for (key,) in uow.tally(Review, ("id",), case=case, state=UNDER_REVIEW)]
-    answered = uow.tally(RiskAnswer, ("document",), document=in_use, kind=OLDER_KINDS)
-    return sorted(document for (document,) in answered)
+    answers = uow.tally(RiskAnswer, ("document", "kind"), document=in_use)
+    return sorted({document for document, kind in answers if kind in OLDER_KINDS})
 
 
 def count_answers_as_chosen(case: str, uow: UnitOfWork, vault: Vault, document: str) -> None:
     """Add what was answered for to each selection of a record in which no officer has chosen."""
     review = uow.get(Review, document)
-    answered_for = uow.tally(
-        RiskAnswer, ("audience",), document=document, version=review.version, kind=OLDER_KINDS
-    )
-    relatives = [Audience.parse(audience) for (audience,) in answered_for]
+    answers = uow.tally(RiskAnswer, ("audience", "kind"), document=document, version=review.version)
+    relatives = {Audience.parse(audience) for audience, kind in answers if kind in OLDER_KINDS}
     selections = load_selections(review, relatives, uow).values()
     without_officer = [selection for selection in selections if not selection.officers]
     opened = open_case(uow.get(CaseRegister, case), vault) if without_officer else None

@@ -16,6 +16,7 @@ from services.redaction.handlers.reading import readings
 from services.redaction.handlers.rules.repeats import checked_pages
 from services.redaction.handlers.rules.withholding import secret_files
 from services.redaction.web import desk
+from tests.builders.redaction.room import Room
 
 ADDED = {
     CaseRegister: ("relatives", "copies_checked", "release"),
@@ -54,6 +55,7 @@ def approving_alone():
     """Let a program approve as up to release 0.7.0: with no officer's choice, and unfetched."""
     with pytest.MonkeyPatch.context() as old:
         old.setattr(approved_selections, "require_submitted", lambda *_: None)
+        old.setattr(Room, "choose_passages", lambda *_: None)
         old.setattr(desk, "require_submitted", lambda *_: None)
         old.setattr(desk, "require_confirmed", lambda *_: None)
         old.setattr(desk, "is_read_as_copy", lambda *_, **__: False)

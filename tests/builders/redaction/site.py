@@ -182,3 +182,10 @@ def ask(site: Site, person: str, method: str, path: str, status: int, body: obje
     )  # fmt: skip
     assert answer.status_code == status, answer.text
     return answer.json if answer.data else None
+
+
+def confirm_copies(site: Site, path: str, audience: str) -> None:
+    """The second reader's program fetches and confirms a short copy."""
+    fetched = ask(site, APPROVER, "GET", f"{path}/copies?audience={audience}", 200)
+    sent = {"audiences": [audience], "receipt": fetched["receipt"]}
+    assert ask(site, APPROVER, "POST", f"{path}/copies", 200, sent) == {"unconfirmed": 0}

@@ -56,7 +56,8 @@ def test_a_corrected_register_that_raises_a_question_closes_the_fathers_copy(cas
     case.register(label="Father B", role="parent", names=["Gethin Rees"])
     case.settle()
 
-    assert case.list_questions("note", "father")
+    query = {"audience": AUDIENCES["father"]}
+    assert case.ask_about("note", "approver", "GET", "/copies", query_string=query)["passages"]
     assert case.read("note") == ""
     assert _get_reason(case) == "new-question"
     assert "croup" in case.read("note", "reviewer")
@@ -148,7 +149,8 @@ def test_a_keep_in_a_reopened_document_closes_no_copy(case):
 
 def test_an_upgrade_raises_no_question_about_an_approved_copy(case, monkeypatch):
     """The new release would ask one more question. What is hidden afterwards still closes it."""
-    _share(case, "note", f"{HIS} {UNNOTICED}", "father")
+    case.upload("note", f"{HIS} {UNNOTICED}")
+    case.share_alone("note")
     with case.exchange.units() as uow:
         for record in uow.find(ApprovedCopy, case=case.id):
             uow.save(replace(record, release="an earlier one"))

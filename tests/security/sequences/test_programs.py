@@ -145,14 +145,14 @@ def test_no_stop_is_passed_unless_it_is_named(note):
     ("choices", "code"),
     [
         ({"version": "another", "show": [{"passage": "0-0"}]}, "passages-changed"),
-        ({"show": [{"passage": "0-9"}]}, "passage-missing"),
+        ({"show": [{"passage": "0-9"}]}, "not-found"),
         ({"show": [{"passage": "0-0"}], "leave_out": [{"passage": "0-0"}]}, "passage-twice"),
-        ({"show": [{"passage": "0-0", "parts": [3]}]}, "parts-missing"),
+        ({"show": [{"passage": "0-0", "parts": [3]}]}, "not-found"),
         ({"audience": "REVIEWER", "submit": True}, "audience-unknown"),
     ],
 )
 def test_a_wrong_choice_changes_nothing(note, choices, code):
-    """It is refused by name."""
+    """It is refused whole."""
     before = list_passages(note)
     assert choose(note, **choices).json["code"] == code
     assert list_passages(note) == before
@@ -164,7 +164,7 @@ def test_a_requester_has_a_decision_and_a_reason_for_each_passage(note):
     note.settle()
     show = [{"passage": "0-0"}]
     assert choose(note, show=show, submit=True).json["code"] == "passages-undecided"
-    assert choose(note, leave_out=[{"passage": "0-1"}]).json["code"] == "reason-missing"
+    assert choose(note, leave_out=[{"passage": "0-1"}]).json["code"] == "reason-needed"
     choose(note, show=show, leave_out=[{"passage": "0-1", "reason": "third-party"}], submit=True)
 
     reasons = [passage["reason"] for passage in fetch(note).json["passages"]]

@@ -49,8 +49,6 @@ def approve_selections(
     on; Refused ``own-work`` for whoever chose.
     """
     for relative, selection in load_selections(review, audiences, uow).items():
-        require_submitted(relative, selection)
-        require_other_person(set(selection.officers), person)
         seen = as_looked_at.get(relative, selection)
         if (seen.id, seen.officers, seen.choices) != (
             selection.id,
@@ -60,6 +58,8 @@ def approve_selections(
             raise Conflict(
                 "review-changed", "The chosen passages have changed. Look at them again."
             )
+        require_submitted(relative, selection)
+        require_other_person(set(selection.officers), person)
         # Two people have now read all that it shows, so nothing in it is unasked.
         approved = replace(
             note_approval(selection),

@@ -257,10 +257,11 @@ def _choose(desk: Desk, record: RelativesRecord, body: dict[str, Any]) -> dict[s
 
 
 def _show(record: RelativesRecord, position: Position, asked: dict[str, Any]) -> list[Choice]:
-    if not asked["parts"]:
+    every_part = _list_parts(position)
+    parts = _select_parts(every_part, asked["parts"])
+    if not parts or parts == every_part:
         return choosing.show(record, position, despite_hints=True, stops_seen=asked["stops"])
     choosing.require_stops_seen(record, position, asked["stops"])
-    parts = _select_parts(_list_parts(position), asked["parts"])
     return choosing.show_parts(position, parts, _read_verdict(record, position, asked))
 
 

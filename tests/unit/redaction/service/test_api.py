@@ -3,7 +3,15 @@
 import pytest
 
 from tests.builders.redaction.room import CASE, REGISTER, Room
-from tests.builders.redaction.site import APPROVER, MANAGER, OFFICER, Site, ask, make_site
+from tests.builders.redaction.site import (
+    APPROVER,
+    MANAGER,
+    OFFICER,
+    Site,
+    ask,
+    confirm_copies,
+    make_site,
+)
 
 TEXT = b"Amelia lives with Becky.\nAunt Carol came to Larch Grove."
 
@@ -41,6 +49,7 @@ def test_a_document_goes_its_whole_way_by_api(site: Site):
     wanted = {"audiences": ["REVIEWER", "FAMILY:Mother"]}
     ask(site, OFFICER, "POST", f"{path}/approvals", 404, wanted)
     site.answer("doc-1", "FAMILY:Mother")
+    confirm_copies(site, path, "FAMILY:Mother")
     assert len(ask(site, APPROVER, "POST", f"{path}/approvals", 202, wanted)["editions"]) == 2
     ask(site, APPROVER, "POST", f"{path}/approvals", 422, {"audiences": ["FAMILY:Nobody"]})
     ask(site, APPROVER, "POST", f"{path}/approvals", 422, {"audiences": ["EVERYBODY"]})

@@ -13,7 +13,14 @@ from services.commands.demo.stories.files import custody_scan, hospital_letter, 
 from services.redaction.domain.records import CaseRegister, EditionState, Region, ReviewState
 from tests.builders.files import eml, pdf_changed, pdf_text, zip_of
 from tests.builders.redaction.room import CASE, FOUND, REGISTER
-from tests.builders.redaction.site import APPROVER, MANAGER, OFFICER, Site, make_site
+from tests.builders.redaction.site import (
+    APPROVER,
+    MANAGER,
+    OFFICER,
+    Site,
+    confirm_copies,
+    make_site,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -75,6 +82,7 @@ def test_a_letter_is_decided_submitted_and_approved_through_the_pages(site: Site
     approver = site.browser(APPROVER)
     assert "Choose at least one recipient" in approver.post(path, f"{path}/approve", 422)
     site.answer("doc-1", "FAMILY:Mother")
+    confirm_copies(site, path, "FAMILY:Mother")
     site.see_pages("doc-1")
     text = approver.post(path, f"{path}/approve", audience=["REVIEWER", "FAMILY:Mother"])
     assert "2 copies are being built" in text

@@ -54,12 +54,12 @@ def choose(position: Position, ranges: Iterable[Range], verdict: str) -> list[Ch
 
 
 def check_reason(record: RelativesRecord, reason: str) -> str:
-    """Return the verdict for what is left out. Raises Invalid ``reason-missing``."""
+    """Return the verdict for what is left out. Raises Invalid ``reason-needed``."""
     if not record.for_request:
         return LEFT_OUT
     if reason not in REASONS_TO_LEAVE_OUT:
         raise Invalid(
-            "reason-missing", "Choose why it is left out. A requester has a right to know"
+            "reason-needed", "Choose why it is left out. A requester has a right to know"
         )
     return reason
 

@@ -195,10 +195,9 @@ def list_older_answers(review: Review, audience: Audience, uow: UnitOfWork) -> s
     """Return the ids of the questions about passages that were answered for a relative."""
     answers = uow.tally(
         RiskAnswer,
-        ("risk",),
+        ("risk", "kind"),
         document=review.id,
         version=review.version,
         audience=str(audience),
-        kind=OLDER_KINDS,
     )
-    return {risk for (risk,) in answers}
+    return {risk for risk, kind in answers if kind in OLDER_KINDS}

@@ -129,10 +129,11 @@ def test_a_recipient_who_is_added_reopens_the_document_for_them_alone(site: Site
     assert len(site.approve("a", MOTHER)) == 1
     site.work()
     assert "1 of 1 finished" in said(approver.get("/"))
+    assert len(site.sent("review.submitted")) == told + 1, "when her passages were sent on"
     join(site, "per-r", "reviewer")
     assert (row(site, "a")["waiting"], len(site.sent("review.submitted"))) == (
         ["REVIEWER"],
-        told + 1,
+        told + 2,
     )
     assert "Shared with 2 of 3 To approve for" in said(approver.get(BOARD))
     assert "1 document is waiting for you. 0 of 1 finished" in said(approver.get("/"))

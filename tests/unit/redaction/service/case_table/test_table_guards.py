@@ -17,7 +17,7 @@ from shared.adapters.database.engines import open_engine
 from shared.adapters.database.unit_of_work import sql_unit_of_work
 from tests.builders.redaction.case_table import COLLEAGUE, SECOND, THIRD
 from tests.builders.redaction.case_table import table as table  # noqa: PLC0414 - a fixture
-from tests.builders.redaction.older_cases import convert, mark_as_older
+from tests.builders.redaction.older_cases import approving_alone, convert, mark_as_older
 from tests.builders.redaction.room import APPROVER, CASE, OFFICER
 from tests.builders.redaction.site import HERE
 from tests.builders.redaction.workbench import Bench
@@ -43,7 +43,8 @@ def test_an_agreement_that_is_undone_has_a_relatives_copy_asked_about(table):
     site, bench = table.site, Bench(table.site, "two")
     bench.decide(bench.marks("Dewsbury"), "rejected", scope="case")
     agreed = table.second.do("agree", "Dewsbury", reason="already-public")
-    site.through("two", "REVIEWER", "FAMILY:Mother")
+    with approving_alone():  # Where an officer chose, two people have read the Keep in its place.
+        site.through("two", "REVIEWER", "FAMILY:Mother")
     table.second.undo(agreed)
     assert [one.audience for one in site.editions("two", EditionState.PROVED)] == ["REVIEWER"]
     asked = site.look("two", "FAMILY:Mother").risks

@@ -131,19 +131,19 @@ def test_a_foster_carer_is_not_named(site: Site):
 @pytest.mark.parametrize(
     ("text", "another", "both"),
     [
-        (RECORD, [HIS], []),
+        (RECORD, re.split(r"(?<=\.) ", HIS), []),
         ("Rebecca Ashworth came. She was well. Blood was taken.", [], []),
         ("Liam Quarrie\n\nDiagnosis: psychosis", ["Liam Quarrie", "Diagnosis: psychosis"], []),
         ("Father A takes methadone.", ["Father A takes methadone."], []),
-        ("Liam Quarrie came. Mother has cancer.", ["Liam Quarrie came. Mother has cancer."], []),
-        ("Rebecca Ashworth came. Her partner has HIV.", [], ["Rebecca Ashworth came. Her partner has HIV."]),
+        ("Liam Quarrie came. Mother has cancer.", ["Liam Quarrie came.", "Mother has cancer."], []),
+        ("Rebecca Ashworth came. Her partner has HIV.", [], ["Her partner has HIV."]),
         ("Liam Quarrie hid it from Rebecca Ashworth.", [], ["Liam Quarrie hid it from Rebecca Ashworth."]),
-        ("Liam Quarrie left.\n\nRebecca Ashworth came. He has HIV.", ["Liam Quarrie left."], ["Rebecca Ashworth came. He has HIV."]),
+        ("Liam Quarrie left.\n\nRebecca Ashworth came. He has HIV.", ["Liam Quarrie left."], ["He has HIV."]),
     ],
 )  # fmt: skip
-def test_paragraphs_about_other_people_are_questions(site: Site, text, another, both):
+def test_a_papers_sentences_about_other_people_are_questions(site: Site, text, another, both):
     """So are those that may be about her and another adult, and a pronoun after another's name."""
-    submitted(site, "doc-1", text.encode())
+    submitted_paper(site, "doc-1", text.encode())
     assert list_asked(site, text, "about-another") == another
     assert list_asked(site, text, "about-both") == both
     assert list_asked(site, text, "about-another", "FAMILY:Father A") == []
@@ -151,7 +151,7 @@ def test_paragraphs_about_other_people_are_questions(site: Site, text, another, 
 
 def test_approval_waits_for_those_answers_and_for_each_professional(site: Site):
     """The father's psychiatrist stays a label, so he is no question."""
-    submitted(site, "doc-1", RECORD.encode())
+    submitted_paper(site, "doc-1", RECORD.encode())
     named = list_asked(site, RECORD, "professional-named")
     assert [one.split()[-1] for one in named] == ["Hartigan", "Oyelaran"]
     with pytest.raises(Conflict, match="risks-unanswered"):

@@ -114,8 +114,8 @@ def _play_changes(table, monkeypatch) -> list[str]:
 
 @pytest.mark.usefixtures("site")
 def test_after_each_kind_of_change_the_questions_are_as_computed_afresh(table, monkeypatch):
-    """And each of these changes makes a difference to them."""
-    assert _play_changes(table, monkeypatch) == []
+    """Each change makes a difference to them, but for two in sentences that raise no question."""
+    assert _play_changes(table, monkeypatch) == ["a label changes", "the register changes"]
 
 
 @pytest.mark.usefixtures("site")

@@ -131,7 +131,7 @@ def test_other_words_or_another_speaker_are_asked_again(site: Site, first: str, 
 
 def test_a_changed_decision_in_a_passage_ends_its_own_answer_too(site: Site):
     """An answer of release 0.3.0 has no keys: it stays, and carries nowhere."""
-    submitted(site, "doc-1", b"Amelia told a teacher about the big red bus.")
+    submitted_paper(site, "doc-1", b"Amelia told a teacher about the big red bus.")
     give(site, "doc-1", MOTHER, KNOWN)
     site.do(approvals.send_back, "doc-1")
     site.add_words("doc-1", "red")
@@ -141,7 +141,7 @@ def test_a_changed_decision_in_a_passage_ends_its_own_answer_too(site: Site):
     [row] = list_rows(site, "doc-1")
     site.do(lambda uow: uow.save(replace(row, passages=None)))
     assert site.approve("doc-1", MOTHER)
-    submitted(site, "doc-2", b"Amelia told a teacher about the big red bus.")
+    submitted_paper(site, "doc-2", b"Amelia told a teacher about the big red bus.")
     assert len(list_open(site, "doc-2", MOTHER)) == 1
 
 
@@ -160,7 +160,7 @@ def test_a_line_of_many_places_is_new_only_for_those_that_nobody_answered(site: 
 def test_nothing_carries_into_own_work_or_out_of_a_withdrawn_document(site: Site):
     """Not even if the list was made before that was so."""
     for number in (1, 2, 3):
-        submitted(site, f"doc-{number}", TOLD.encode())
+        submitted_paper(site, f"doc-{number}", TOLD.encode())
     give(site, "doc-1", MOTHER, KNOWN, OTHER)
     with site.units() as uow:
         uow.save(replace(uow.get(Review, "doc-2"), submitted_by=OTHER))

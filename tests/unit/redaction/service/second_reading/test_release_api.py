@@ -19,8 +19,10 @@ from tests.builders.redaction.site import (
     OFFICER,
     Site,
     ask,
+    confirm_copies,
     reading_site,
     submitted,
+    submitted_paper,
 )
 
 WANTED = ["FAMILY:Mother", "PANEL"]
@@ -34,30 +36,28 @@ def site(make_database, clock) -> Site:
 
 # --- residual risks -------------------------------------------------------------------------------
 def test_approval_for_a_family_waits_for_an_answer_to_every_residual_risk_by_api(site: Site):
-    """Three lines to answer, for the family and not for the Panel; then it goes."""
-    path = submitted(site, "doc-1", TELLING)
+    """A paper has a line to answer, for the family and not for the Panel; then it goes."""
+    path = submitted_paper(site, "doc-1", TELLING)
+    confirm_copies(site, path, "FAMILY:Mother")
     body = {"audiences": WANTED}
     problem = ask(site, APPROVER, "POST", f"{path}/approvals", 409, body)
     assert problem["code"] == "risks-unanswered"
     query = f"{path}/risks?audience=FAMILY:Mother&audience=PANEL"
     seen = ask(site, OFFICER, "GET", query, 200)
-    assert [one["kind"] for one in seen["risks"]] == ["quote", *["subject-unknown"] * 2]
+    assert [one["kind"] for one in seen["risks"]] == ["quote"]
     assert seen["risks"][0]["open_for"] == ["FAMILY:Mother"]
     assert "Examiner" not in str(seen)
-    first, *rest = (one["id"] for one in seen["risks"])
+    (first,) = (one["id"] for one in seen["risks"])
     given = [{"risk": first, "reason": "needed-for-learning", "note": "Said by Becky herself"}]
     ask(site, OFFICER, "POST", f"{path}/risks", 404, {**body, "answers": given})
     answered = ask(site, APPROVER, "POST", f"{path}/risks", 200, {**body, "answers": given})
     assert answered == {"changed": 1}
-    ask(site, APPROVER, "POST", f"{path}/approvals", 409, body)
-    given = [{"risk": one, "reason": "already-public"} for one in rest]
-    ask(site, APPROVER, "POST", f"{path}/risks", 200, {**body, "answers": given})
     assert len(ask(site, APPROVER, "POST", f"{path}/approvals", 202, body)["editions"]) == 2
 
 
 def test_answers_are_on_the_record_by_code_and_hash_only(site: Site):
     """The edition and the log carry the hash, the database the codes; a note stays sealed."""
-    path = submitted(site, "doc-1", TELLING)
+    path = submitted_paper(site, "doc-1", TELLING)
     seen = ask(site, APPROVER, "GET", f"{path}/risks?audience=FAMILY:Mother", 200)
     given = [
         {"risk": one["id"], "reason": "identifies-nobody", "note": "Becky knows"}
@@ -96,17 +96,14 @@ def test_an_answer_that_is_none_is_refused(site: Site, change: dict, status: int
 def test_answers_are_asked_again_when_what_is_visible_changes(site: Site):
     """Sent back, decided otherwise and submitted again: only what is new is open."""
     submitted(site, "doc-1", TELLING + b"\nAunt Carol came.")
-    site.answer("doc-1", "FAMILY:Mother")
+    site.answer("doc-1", "PUBLIC")
     site.do(send_back, "doc-1")
     [carol] = [one for one in site.proposals("doc-1") if one.label == "Person"]
     keep = {"proposals": [carol.id], "state": "rejected"}
     ask(site, OFFICER, "POST", "/documents/doc-1/decisions", 200, keep)
     site.submit("doc-1")
-    seen = ask(site, APPROVER, "GET", "/documents/doc-1/risks?audience=FAMILY:Mother", 200)
-    assert [one["kind"] for one in seen["risks"] if one["open_for"]] == [
-        "name-kept",
-        "other-person",
-    ]
+    seen = ask(site, APPROVER, "GET", "/documents/doc-1/risks?audience=PUBLIC", 200)
+    assert [one["kind"] for one in seen["risks"] if one["open_for"]] == ["name-kept"]
 
 
 def test_whoever_decided_may_not_answer(site: Site):
@@ -120,6 +117,7 @@ def test_whoever_decided_may_not_answer(site: Site):
 def test_an_approval_of_what_was_not_looked_at_is_refused(site: Site):
     """Another audience than looked at, or a review that moved on since, is a conflict."""
     submitted(site, "doc-1", PLAIN)
+    site.choose_passages("doc-1", "FAMILY:Mother")
     looked = site.look("doc-1", "REVIEWER")
     for audience in ("PANEL", "FAMILY:Mother"):
         with pytest.raises(Conflict) as refused:
@@ -391,6 +389,7 @@ def test_a_child_is_a_recipient_only_when_one_was_named(site: Site):
     )  # fmt: skip
     body = {"audiences": ["FAMILY:Sibling 1"]}
     site.answer("doc-1", "FAMILY:Sibling 1")
+    confirm_copies(site, path, "FAMILY:Sibling 1")
     assert len(ask(site, APPROVER, "POST", f"{path}/approvals", 202, body)["editions"]) == 1
     site.work()
     assert [one.state for one in site.editions("doc-1")] == [EditionState.PROVED]

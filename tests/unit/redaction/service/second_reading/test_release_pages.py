@@ -43,31 +43,30 @@ def site(make_database, clock) -> Site:
 def test_an_approver_answers_what_remains_visible_and_then_approves(site: Site):
     """Approve leads to the list, the list asks for every answer, and the answers stay to be read."""
     submitted(site, "doc-1", TELLING)
-    site.choose_passages("doc-1", "FAMILY:Mother")
     approver = site.browser(APPROVER)
-    text = approver.post(PATH, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
+    text = approver.post(PATH, f"{PATH}/approve", audience=["PUBLIC", "PANEL"])
     assert "What remains visible in Document 1" in text
     assert "Answer the remaining questions" in text
     assert "youngest of four" in text
     assert "[Child A] is" in text, "what is taken out is not shown around it"
     assert "Amelia" not in text
     assert "Approve for" not in text
-    there = f"{PATH}/release?audience=FAMILY:Mother&audience=PANEL"
+    there = f"{PATH}/release?audience=PUBLIC&audience=PANEL"
     names = ANSWER.findall(text)
     wrong = approver.post(there, there, 422, **dict.fromkeys(names, ""))
-    assert wrong.count("Choose a reason: ") == 2, "on top and at each field"
+    assert wrong.count("Choose a reason: ") == 2 * len(names), "on top and at each field"
     notes = {name.replace("reason", "note"): "Said by Becky" for name in names}
     given = dict.fromkeys(names, "already-public")
     text = approver.post(there, there, **given, **notes)
     assert "Your answers are saved" in text
-    assert text.count("It is public already</strong>. Said by Becky") == 1
+    assert text.count("It is public already</strong>. Said by Becky") == len(names) > 0
     site.see_pages("doc-1")
-    done = approver.post(there, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
+    done = approver.post(there, f"{PATH}/approve", audience=["PUBLIC", "PANEL"])
     assert "2 copies are being built" in done
     record = approver.get(PATH)
     assert "Answers of the second reader" in record
     assert "Nothing was asked" in record
-    assert "Said by Becky" in approver.get(f"{PATH}/release?audience=FAMILY:Mother")
+    assert "Said by Becky" in approver.get(f"{PATH}/release?audience=PUBLIC")
 
 
 def test_a_note_may_not_be_a_document(site: Site):

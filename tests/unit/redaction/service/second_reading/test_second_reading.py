@@ -54,8 +54,8 @@ def test_released_work_leaves_the_queue_and_withdrawn_copies_bring_it_back(site:
     submitted(site, "doc-1", PLAIN)
     approver = site.browser(APPROVER)
     assert "Waiting for approval" in queue(approver)[0]
-    site.answer("doc-1", *BOTH)
-    send(approver, PATH, "approve", audience=BOTH)
+    send(approver, PATH, "approve", audience="REVIEWER")
+    site.approve("doc-1", "FAMILY:Mother")
     assert "Shared with 0 of 2" in queue(approver)[0]
     site.work()
     waiting, finished = queue(approver)
@@ -66,7 +66,7 @@ def test_released_work_leaves_the_queue_and_withdrawn_copies_bring_it_back(site:
     site.do(withdrawals.withdraw_edition, mothers, "register-changed")
     assert "Needs approval again" in queue(approver)[0]
     assert "Needs approval again" in approver.get(PATH)
-    assert ticked(approver.get(PAGE)) == BOTH
+    assert ticked(approver.get(PAGE)) == ["REVIEWER"], "her passages are checked on their own page"
     send(approver, PATH, "approve", audience="REVIEWER")
     assert "Needs approval again" in queue(approver)[0]
     approver.post(BOARD, BOARD, do="remove", document="doc-1", audience="FAMILY:Mother")
@@ -143,20 +143,20 @@ def test_dates_that_differ_alike_are_one_line_and_a_withheld_passage_comes_first
 def test_approving_answers_the_questions_remembers_recipients_and_leads_on(site: Site):
     """Nothing is approved while a question is open; after the last document comes the board."""
     submitted(site, "doc-1", b"A journalist asked about Amelia.")
-    site.choose_passages("doc-1", *BOTH)
+    both = ["REVIEWER", "PUBLIC"]
     second = submitted(site, "doc-2", PLAIN)
     approver = site.browser(APPROVER)
     assert ticked(approver.get(PAGE)) == []
-    page = send(approver, PATH, "approve", 409, audience=BOTH)
+    page = send(approver, PATH, "approve", 409, audience=both)
     reasons = dict.fromkeys(re.findall(r'name="(reason-\w+)"', page), "already-public")
     assert reasons
     assert not site.editions("doc-1")
-    page = send(approver, PATH, "approve", audience=BOTH, **reasons)
+    page = send(approver, PATH, "approve", audience=both, **reasons)
     assert "Document 1 was approved. 2 copies are being built" in page
     assert "Second reading of Document 2" in page
     assert ticked(page) == ["REVIEWER"]
-    site.answer("doc-2", *BOTH)
-    assert "<title>Redaction and sharing" in send(approver, second, "approve", audience=BOTH)
+    site.answer("doc-2", *both)
+    assert "<title>Redaction and sharing" in send(approver, second, "approve", audience=both)
 
 
 def test_a_note_reaches_the_officer_and_the_second_reader_sees_what_changed(site: Site):

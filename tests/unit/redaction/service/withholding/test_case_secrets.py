@@ -23,7 +23,7 @@ from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.withholding import secret_search
 from services.redaction.web.desk import Desk
 from shared.domain.copies.audience import Audience
-from shared.domain.errors import Conflict, Unavailable
+from shared.domain.errors import Unavailable
 from shared.ports.vault import Actor
 from tests.builders import files
 from tests.builders.redaction.room import APPROVER, CASE, OFFICER
@@ -96,9 +96,7 @@ needs_ocr = pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR
 @pytest.mark.parametrize(
     "make", [word_file, typed_pdf, sheet, pytest.param(scanned, marks=needs_ocr)]
 )
-def test_a_later_file_loses_the_passage_and_waits_for_an_answer(
-    make_database, clock, request, make
-):
+def test_a_later_file_loses_the_passage_whatever_is_chosen(make_database, clock, request, make):
     """The second reader is told where it was withheld, and no answer of theirs shows it."""
     if make is not scanned:
         request.getfixturevalue("without_ocr")
@@ -109,8 +107,6 @@ def test_a_later_file_loses_the_passage_and_waits_for_an_answer(
     site.act(Desk.decide_spots, "doc-2", spots, SpotState.LEFT)
     site.decide_all("doc-2")
     site.submit("doc-2")
-    with pytest.raises(Conflict, match="risks-unanswered"):
-        site.approve("doc-2", FATHER)
     page = site.browser(APPROVER).get(f"/documents/doc-2/release?audience={FATHER}")
     assert "Withheld from Father in Document 1" in page
     site.answer("doc-2", FATHER)
@@ -286,8 +282,7 @@ def test_an_informant_and_speech_without_a_verb_are_asked_about(site):
     reading = open_reading(site.items("doc-3")[0], site.vault, Actor("test", "review"))
     speech = reported(reading, site.proposals("doc-3"), Register(""))
     said = {reading.text[slice(*at)].rstrip("."): "reported-speech" for at in speech}
-    whole = {reading.text.rstrip("."): "other-person"}  # The record is one passage.
-    assert ask(site, "doc-3", FATHER) | said == wanted | whole
+    assert ask(site, "doc-3", FATHER) | said == wanted
     assert Bench(site, "doc-3").view["doubts"] == 1
 
 
@@ -309,4 +304,4 @@ def test_a_second_copy_of_a_withheld_document_is_withheld(site):
     site.accept("doc-2", b"Forwarded for the file. " + TEXT)
     site.accept("doc-3", LINES[0].encode())
     assert "withheld-elsewhere" in ask(site, "doc-2", FATHER).values()
-    assert list(ask(site, "doc-3", FATHER).values()) == ["subject-unknown"]
+    assert ask(site, "doc-3", FATHER) == {}

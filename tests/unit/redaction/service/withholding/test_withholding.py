@@ -81,7 +81,7 @@ def test_a_scan_loses_the_passage_and_what_is_drawn_beside_it(make_database, clo
     site.through("doc-1", FATHER)
     (made,) = proved(site, FATHER)
     assert scan_pixels(made, WORDS | STAYS) == STAYS
-    (shown,) = drawn(made)
+    shown, _closing_page = drawn(made)
     wide, high = shown.size
     frame = 8  # the box's own dark edge, in pixels
     margin = shown.convert("L").crop((wide * 0.9, high * 0.4, wide - frame, high * 0.55))
