@@ -47,6 +47,7 @@ def test_an_officer_ticks_hits_and_goes_through_a_passages_places(served):
 
     site.decide_all("doc-2")
     site.submit("doc-2")
+    site.receive_public_request()
     approver = served.visit(APPROVER, "/documents/doc-2/approval")
     approval_steps.tick(approver.page, ["PUBLIC"])  # What he may not read, the public may not.
     approver.page.get_by_text("2 questions to answer", exact=True).last.click()

@@ -82,6 +82,7 @@ def test_forty_reports_are_approved_for_four(served, keyboard, record_property):
     documents = [f"doc-{number}" for number in range(DOCUMENTS)]
     for number, document in enumerate(documents):
         submitted(served.site, document, another_report(number))
+    served.site.receive_public_request()
     give_all(served.visit(OFFICER, BOARD), RECIPIENTS)
     approver = served.visit(APPROVER, BOARD)
     page, questions = approver.page, []

@@ -158,6 +158,7 @@ def test_a_case_is_read_by_keys_without_a_page_load(served):
     filler = [f"Paragraph {number} has nothing of note about Liam Doyle." for number in range(45)]
     lines = [*TELLING, *filler, "A neighbour reported shouting on most weekends.", TELLING[0]]
     submitted_paper(site, "doc-1", "\n\n".join(lines).encode())
+    site.receive_public_request()
     # A paper opens on a page of its own, so the documents that follow are records.
     for document, opening in (("doc-2", "Liam Doyle came."), ("doc-3", "The red bus was late.")):
         submitted(site, document, f"{opening}\n\nA journalist rang the team.".encode())

@@ -80,6 +80,10 @@ class Site(Room):
                 role=role.value, agency="", audience="",
             )  # fmt: skip
 
+    def receive_public_request(self) -> None:
+        """A freedom of information request comes, so the public can be given records."""
+        self.hear("deadline.changed", clock="foi-1.C14", code="C14", due_on="2030-01-01")
+
     def token(self, person: str, *roles: Role) -> str:
         """An access token as the front desk makes it."""
         now = int(self.clock.now().timestamp())

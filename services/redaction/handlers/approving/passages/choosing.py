@@ -58,9 +58,7 @@ def check_reason(record: RelativesRecord, reason: str) -> str:
     if not record.for_request:
         return LEFT_OUT
     if reason not in REASONS_TO_LEAVE_OUT:
-        raise Invalid(
-            "reason-needed", "Choose why it is left out. A requester has a right to know"
-        )
+        raise Invalid("reason-needed", "Choose why it is left out. A requester has a right to know")
     return reason
 
 

@@ -7,7 +7,7 @@ from services.redaction.domain.repeats import repeated_pages
 from services.redaction.handlers.documents.selections import DocumentOmissions
 from tests.builders.redaction import repeated_pages as twins
 from tests.builders.redaction import withheld_files as parts
-from tests.builders.redaction.older_cases import upgrade_after
+from tests.builders.redaction.older_cases import approving_alone, upgrade_after
 from tests.builders.redaction.repeated_pages import bundles  # noqa: F401 - a fixture
 from tests.builders.redaction.site import make_site, reading_site
 from tests.builders.redaction.withholding import (
@@ -88,7 +88,7 @@ def test_a_picture_inside_a_passage_and_its_twin_are_withdrawn(make_database, cl
 def test_a_passage_is_closed_to_a_requester_who_is_no_grown_up_relative(make_database, clock):
     """Nothing says when they were added. The father's and mother's copies stay."""
     site, sibling = opened(make_database, clock, TEXT), "FAMILY:Sibling 1"
-    with upgrade_after(site):
+    with upgrade_after(site), approving_alone():
         withhold(site, FATHER, shown_to=[MOTHER, sibling])
         site.through("doc-1", FATHER, MOTHER, sibling)
     assert list_readers(site, "doc-1") == [FATHER, MOTHER]

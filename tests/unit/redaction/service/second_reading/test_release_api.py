@@ -22,10 +22,9 @@ from tests.builders.redaction.site import (
     confirm_copies,
     reading_site,
     submitted,
-    submitted_paper,
 )
 
-WANTED = ["FAMILY:Mother", "PANEL"]
+WANTED = ["PUBLIC", "PANEL"]
 
 
 @pytest.fixture
@@ -35,43 +34,46 @@ def site(make_database, clock) -> Site:
 
 
 # --- residual risks -------------------------------------------------------------------------------
-def test_approval_for_a_family_waits_for_an_answer_to_every_residual_risk_by_api(site: Site):
-    """A paper has a line to answer, for the family and not for the Panel; then it goes."""
-    path = submitted_paper(site, "doc-1", TELLING)
-    confirm_copies(site, path, "FAMILY:Mother")
+def test_approval_for_the_public_waits_for_an_answer_to_every_residual_risk_by_api(site: Site):
+    """Two lines to answer, for the public and not for the Panel; then it goes."""
+    path = submitted(site, "doc-1", TELLING)
+    confirm_copies(site, path, "PUBLIC")
     body = {"audiences": WANTED}
     problem = ask(site, APPROVER, "POST", f"{path}/approvals", 409, body)
     assert problem["code"] == "risks-unanswered"
-    query = f"{path}/risks?audience=FAMILY:Mother&audience=PANEL"
+    query = f"{path}/risks?audience=PUBLIC&audience=PANEL"
     seen = ask(site, OFFICER, "GET", query, 200)
-    assert [one["kind"] for one in seen["risks"]] == ["quote"]
-    assert seen["risks"][0]["open_for"] == ["FAMILY:Mother"]
+    assert [one["kind"] for one in seen["risks"]] == ["siblings", "quote"]
+    assert seen["risks"][0]["open_for"] == ["PUBLIC"]
     assert "Examiner" not in str(seen)
-    (first,) = (one["id"] for one in seen["risks"])
+    first, *rest = (one["id"] for one in seen["risks"])
     given = [{"risk": first, "reason": "needed-for-learning", "note": "Said by Becky herself"}]
     ask(site, OFFICER, "POST", f"{path}/risks", 404, {**body, "answers": given})
     answered = ask(site, APPROVER, "POST", f"{path}/risks", 200, {**body, "answers": given})
     assert answered == {"changed": 1}
+    ask(site, APPROVER, "POST", f"{path}/approvals", 409, body)
+    given = [{"risk": one, "reason": "already-public"} for one in rest]
+    ask(site, APPROVER, "POST", f"{path}/risks", 200, {**body, "answers": given})
     assert len(ask(site, APPROVER, "POST", f"{path}/approvals", 202, body)["editions"]) == 2
 
 
 def test_answers_are_on_the_record_by_code_and_hash_only(site: Site):
     """The edition and the log carry the hash, the database the codes; a note stays sealed."""
-    path = submitted_paper(site, "doc-1", TELLING)
-    seen = ask(site, APPROVER, "GET", f"{path}/risks?audience=FAMILY:Mother", 200)
+    path = submitted(site, "doc-1", TELLING)
+    seen = ask(site, APPROVER, "GET", f"{path}/risks?audience=PUBLIC", 200)
     given = [
         {"risk": one["id"], "reason": "identifies-nobody", "note": "Becky knows"}
         for one in seen["risks"]
     ]
-    body = {"audiences": ["FAMILY:Mother"], "answers": given}
+    body = {"audiences": ["PUBLIC"], "answers": given}
     ask(site, APPROVER, "POST", f"{path}/risks", 200, body)
-    site.approve("doc-1", "FAMILY:Mother", "PANEL")
+    site.approve("doc-1", "PUBLIC", "PANEL")
     answers = {one.audience: one.answers for one in site.editions("doc-1")}
-    assert len(answers["FAMILY:Mother"]) == 64
+    assert len(answers["PUBLIC"]) == 64
     assert answers["PANEL"] == ""
     logged = [one.facts.get("answers") for one in site.vault.logged("edition-approved")]
-    assert logged == [answers["FAMILY:Mother"], None]
-    again = ask(site, OFFICER, "GET", f"{path}/risks?audience=FAMILY:Mother", 200)
+    assert logged == [answers["PUBLIC"], None]
+    again = ask(site, OFFICER, "GET", f"{path}/risks?audience=PUBLIC", 200)
     [answer] = again["risks"][0]["answers"]
     assert (answer["answer"], answer["answered_by"]) == ("identifies-nobody", APPROVER)
     assert "Becky knows" not in str(again)

@@ -66,7 +66,7 @@ def test_released_work_leaves_the_queue_and_withdrawn_copies_bring_it_back(site:
     site.do(withdrawals.withdraw_edition, mothers, "register-changed")
     assert "Needs approval again" in queue(approver)[0]
     assert "Needs approval again" in approver.get(PATH)
-    assert ticked(approver.get(PAGE)) == ["REVIEWER"], "her passages are checked on their own page"
+    assert "/passages/check" in approver.client.get(PAGE).location
     send(approver, PATH, "approve", audience="REVIEWER")
     assert "Needs approval again" in queue(approver)[0]
     approver.post(BOARD, BOARD, do="remove", document="doc-1", audience="FAMILY:Mother")
@@ -143,6 +143,7 @@ def test_dates_that_differ_alike_are_one_line_and_a_withheld_passage_comes_first
 def test_approving_answers_the_questions_remembers_recipients_and_leads_on(site: Site):
     """Nothing is approved while a question is open; after the last document comes the board."""
     submitted(site, "doc-1", b"A journalist asked about Amelia.")
+    site.receive_public_request()
     both = ["REVIEWER", "PUBLIC"]
     second = submitted(site, "doc-2", PLAIN)
     approver = site.browser(APPROVER)
