@@ -12,7 +12,7 @@ from __future__ import annotations
 import json
 import sys
 
-_FORTY_REPORTS = "tests/browser/test_effort.py::test_forty_reports_are_approved_for_five"
+_FORTY_REPORTS = "tests/browser/test_effort.py::test_forty_reports_are_approved_for_four"
 _WHOLE_CASE = (
     "tests/browser/test_whole_case.py::test_every_document_of_a_case_is_decided_and_approved"
 )

@@ -67,7 +67,7 @@ def test_released_work_leaves_the_queue_and_withdrawn_copies_bring_it_back(site:
     assert "Needs approval again" in queue(approver)[0]
     assert "Needs approval again" in approver.get(PATH)
     assert "/passages/check" in approver.client.get(PAGE).location
-    send(approver, PATH, "approve", audience="REVIEWER")
+    site.approve("doc-1", "REVIEWER")
     assert "Needs approval again" in queue(approver)[0]
     approver.post(BOARD, BOARD, do="remove", document="doc-1", audience="FAMILY:Mother")
     assert "Shared with 1 of 1" in queue(approver)[1]
