@@ -2,14 +2,14 @@
 
 from flask_smorest import Blueprint
 
-from services.redaction.web import documents_api
+from services.redaction.web import copies_api, documents_api
 from services.redaction.web.desk import Desk
 from services.redaction.web.marks import decisions_api
 from services.redaction.web.names import strangers_api
 from services.redaction.web.papers import changes_api
 from services.redaction.web.passages import api as passages_api
 from services.redaction.web.register import api as register_api
-from services.redaction.web.second_reading import approval_api, copies_api
+from services.redaction.web.second_reading import approval_api
 
 
 def blueprint(desk: Desk) -> Blueprint:

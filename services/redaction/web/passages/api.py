@@ -1,6 +1,6 @@
 """The API by which an officer chooses a relative's passages, and a second reader leaves more out.
 
-The second reader confirms the rest with the copy itself, in ``second_reading.copies_api``.
+The second reader confirms the rest with the copy itself, in ``web.copies_api``.
 """
 
 from collections.abc import Sequence
