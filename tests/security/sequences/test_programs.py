@@ -234,3 +234,20 @@ def test_a_paper_is_fetched_again_for_a_newer_secret(case):
     assert "has ended" in " ".join(page["text"] for page in fetched["pages"])
     assert confirm(case, fetched, REPORT) == 0
     assert try_to_approve(case, REPORT) is None
+
+
+def test_a_file_of_which_nothing_was_chosen_does_not_stop_the_search_of_surviving_copies(case):
+    """Storage refuses to open it. The rest of his copy is searched, and stays."""
+    email = EmailMessage()
+    email.set_content(HARMLESS)
+    email.add_attachment(CALL, filename="log.txt")
+    case.upload("note", email.as_bytes(), kind="eml")
+    case.submit("note")
+    [his] = (passage for passage in list_passages(case)["passages"] if "on time" in passage["text"])
+    choose(case, show=[{"passage": his["id"]}], submit=True)
+    case.approve("note", "father")
+
+    case.destroy_sources()
+    case.register(label="Cousin", role="relative", names=["Bryn Tudor"])
+    case.settle()
+    assert "on time" in case.read("note")

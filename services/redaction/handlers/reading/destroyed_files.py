@@ -58,11 +58,11 @@ from services.redaction.handlers.rules.reconciling import compare_copies, reconc
 from shared.contracts.envelope import Event
 from shared.domain.copies.audience import Audience
 from shared.domain.copies.closing_reasons import ClosingReason
-from shared.domain.errors import Corrupt, Invalid
+from shared.domain.errors import Corrupt, Invalid, Refused
 from shared.domain.wrong_child import FileAccess
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.ports.vault import Actor, Vault
+from shared.ports.vault import COPY_WITHDRAWN, Actor, Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
 
 _CHECKER = Actor("redaction", "check-copies")
@@ -224,6 +224,11 @@ def _check_copies(
             text = _TEXTS.get(edition.sha256, partial(_read_copy, edition, read, vault))
         except Invalid, Corrupt:
             failed[edition.id] = ClosingReason.COPY_UNREADABLE  # nobody can say that it is clean
+            continue
+        except Refused as error:
+            if error.code != COPY_WITHDRAWN:
+                raise
+            # Storage opens no file of which nothing was chosen for a relative, so nobody reads it.
             continue
         if _shows_hidden(edition, text, rules, units, vault):
             failed[edition.id] = ClosingReason.MORE_TAKEN_OUT
