@@ -290,7 +290,7 @@ def _approve(case: Case, name: str, recipient: str) -> None:
     require(name in case.list_documents(_SENT_ON) and recipient in case.model.recipients)
     model, audiences = case.model, [AUDIENCES[recipient]]
     document = model.documents[name]
-    if recipient not in document.left_out and case.choose_the_rest(name, recipient):
+    if recipient not in document.left_out and case.choose_the_rest(name, recipient, afresh=True):
         model.ever_chosen.update(product([recipient], document.file.marks))
         document.chosen[recipient] = True
     notes = case.confirm_copies(name, recipient)

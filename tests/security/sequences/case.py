@@ -135,9 +135,10 @@ class Case:
         """The same about a document."""
         return self.ask(person, method, f"/documents/{self.make_id(name)}{path}", **how)
 
-    def choose_the_rest(self, name: str, whom: str) -> bool:
+    def choose_the_rest(self, name: str, whom: str, *, afresh: bool = False) -> bool:
         """The officer shows a relative all that is undecided in a record, and sends that on.
 
+        With ``afresh`` she also shows what starts as left out because another document has it so.
         Return whether there was anything to do. There is not for a paper, or for anybody else.
         """
         audience = AUDIENCES.get(whom, whom)
@@ -148,7 +149,11 @@ class Case:
         listed = self.exchange.ask("redaction", officer, "GET", path, query_string=query)
         if listed.json.get("code") == "not-a-record":
             return False
-        choices = show_undecided(read_answer(listed), audience)
+        record = read_answer(listed)
+        if afresh and not record["is_sent_on"]:
+            for passage in record["passages"]:
+                passage["needs_decision"] |= passage["state"] in {"left-out", "part"}
+        choices = show_undecided(record, audience)
         if choices:
             self.ask("officer", "POST", path, json=choices)
         return bool(choices)
