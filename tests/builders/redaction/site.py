@@ -80,6 +80,10 @@ class Site(Room):
                 role=role.value, agency="", audience="",
             )  # fmt: skip
 
+    def receive_public_request(self) -> None:
+        """A freedom of information request comes, so the public can be given records."""
+        self.hear("deadline.changed", clock="foi-1.C14", code="C14", due_on="2030-01-01")
+
     def token(self, person: str, *roles: Role) -> str:
         """An access token as the front desk makes it."""
         now = int(self.clock.now().timestamp())
@@ -182,3 +186,10 @@ def ask(site: Site, person: str, method: str, path: str, status: int, body: obje
     )  # fmt: skip
     assert answer.status_code == status, answer.text
     return answer.json if answer.data else None
+
+
+def confirm_copies(site: Site, path: str, audience: str) -> None:
+    """The second reader's program fetches and confirms a short copy."""
+    fetched = ask(site, APPROVER, "GET", f"{path}/copies?audience={audience}", 200)
+    sent = {"audiences": [audience], "receipt": fetched["receipt"]}
+    assert ask(site, APPROVER, "POST", f"{path}/copies", 200, sent) == {"unconfirmed": 0}

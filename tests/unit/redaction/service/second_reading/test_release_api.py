@@ -19,11 +19,12 @@ from tests.builders.redaction.site import (
     OFFICER,
     Site,
     ask,
+    confirm_copies,
     reading_site,
     submitted,
 )
 
-WANTED = ["FAMILY:Mother", "PANEL"]
+WANTED = ["PUBLIC", "PANEL"]
 
 
 @pytest.fixture
@@ -33,16 +34,17 @@ def site(make_database, clock) -> Site:
 
 
 # --- residual risks -------------------------------------------------------------------------------
-def test_approval_for_a_family_waits_for_an_answer_to_every_residual_risk_by_api(site: Site):
-    """Three lines to answer, for the family and not for the Panel; then it goes."""
+def test_approval_for_the_public_waits_for_an_answer_to_every_residual_risk_by_api(site: Site):
+    """Two lines to answer, for the public and not for the Panel; then it goes."""
     path = submitted(site, "doc-1", TELLING)
+    confirm_copies(site, path, "PUBLIC")
     body = {"audiences": WANTED}
     problem = ask(site, APPROVER, "POST", f"{path}/approvals", 409, body)
     assert problem["code"] == "risks-unanswered"
-    query = f"{path}/risks?audience=FAMILY:Mother&audience=PANEL"
+    query = f"{path}/risks?audience=PUBLIC&audience=PANEL"
     seen = ask(site, OFFICER, "GET", query, 200)
-    assert [one["kind"] for one in seen["risks"]] == ["quote", *["subject-unknown"] * 2]
-    assert seen["risks"][0]["open_for"] == ["FAMILY:Mother"]
+    assert [one["kind"] for one in seen["risks"]] == ["siblings", "quote"]
+    assert seen["risks"][0]["open_for"] == ["PUBLIC"]
     assert "Examiner" not in str(seen)
     first, *rest = (one["id"] for one in seen["risks"])
     given = [{"risk": first, "reason": "needed-for-learning", "note": "Said by Becky herself"}]
@@ -58,20 +60,20 @@ def test_approval_for_a_family_waits_for_an_answer_to_every_residual_risk_by_api
 def test_answers_are_on_the_record_by_code_and_hash_only(site: Site):
     """The edition and the log carry the hash, the database the codes; a note stays sealed."""
     path = submitted(site, "doc-1", TELLING)
-    seen = ask(site, APPROVER, "GET", f"{path}/risks?audience=FAMILY:Mother", 200)
+    seen = ask(site, APPROVER, "GET", f"{path}/risks?audience=PUBLIC", 200)
     given = [
         {"risk": one["id"], "reason": "identifies-nobody", "note": "Becky knows"}
         for one in seen["risks"]
     ]
-    body = {"audiences": ["FAMILY:Mother"], "answers": given}
+    body = {"audiences": ["PUBLIC"], "answers": given}
     ask(site, APPROVER, "POST", f"{path}/risks", 200, body)
-    site.approve("doc-1", "FAMILY:Mother", "PANEL")
+    site.approve("doc-1", "PUBLIC", "PANEL")
     answers = {one.audience: one.answers for one in site.editions("doc-1")}
-    assert len(answers["FAMILY:Mother"]) == 64
+    assert len(answers["PUBLIC"]) == 64
     assert answers["PANEL"] == ""
     logged = [one.facts.get("answers") for one in site.vault.logged("edition-approved")]
-    assert logged == [answers["FAMILY:Mother"], None]
-    again = ask(site, OFFICER, "GET", f"{path}/risks?audience=FAMILY:Mother", 200)
+    assert logged == [answers["PUBLIC"], None]
+    again = ask(site, OFFICER, "GET", f"{path}/risks?audience=PUBLIC", 200)
     [answer] = again["risks"][0]["answers"]
     assert (answer["answer"], answer["answered_by"]) == ("identifies-nobody", APPROVER)
     assert "Becky knows" not in str(again)
@@ -96,17 +98,14 @@ def test_an_answer_that_is_none_is_refused(site: Site, change: dict, status: int
 def test_answers_are_asked_again_when_what_is_visible_changes(site: Site):
     """Sent back, decided otherwise and submitted again: only what is new is open."""
     submitted(site, "doc-1", TELLING + b"\nAunt Carol came.")
-    site.answer("doc-1", "FAMILY:Mother")
+    site.answer("doc-1", "PUBLIC")
     site.do(send_back, "doc-1")
     [carol] = [one for one in site.proposals("doc-1") if one.label == "Person"]
     keep = {"proposals": [carol.id], "state": "rejected"}
     ask(site, OFFICER, "POST", "/documents/doc-1/decisions", 200, keep)
     site.submit("doc-1")
-    seen = ask(site, APPROVER, "GET", "/documents/doc-1/risks?audience=FAMILY:Mother", 200)
-    assert [one["kind"] for one in seen["risks"] if one["open_for"]] == [
-        "name-kept",
-        "other-person",
-    ]
+    seen = ask(site, APPROVER, "GET", "/documents/doc-1/risks?audience=PUBLIC", 200)
+    assert [one["kind"] for one in seen["risks"] if one["open_for"]] == ["name-kept"]
 
 
 def test_whoever_decided_may_not_answer(site: Site):
@@ -120,6 +119,7 @@ def test_whoever_decided_may_not_answer(site: Site):
 def test_an_approval_of_what_was_not_looked_at_is_refused(site: Site):
     """Another audience than looked at, or a review that moved on since, is a conflict."""
     submitted(site, "doc-1", PLAIN)
+    site.choose_passages("doc-1", "FAMILY:Mother")
     looked = site.look("doc-1", "REVIEWER")
     for audience in ("PANEL", "FAMILY:Mother"):
         with pytest.raises(Conflict) as refused:
@@ -391,6 +391,7 @@ def test_a_child_is_a_recipient_only_when_one_was_named(site: Site):
     )  # fmt: skip
     body = {"audiences": ["FAMILY:Sibling 1"]}
     site.answer("doc-1", "FAMILY:Sibling 1")
+    confirm_copies(site, path, "FAMILY:Sibling 1")
     assert len(ask(site, APPROVER, "POST", f"{path}/approvals", 202, body)["editions"]) == 1
     site.work()
     assert [one.state for one in site.editions("doc-1")] == [EditionState.PROVED]
