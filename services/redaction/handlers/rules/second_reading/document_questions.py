@@ -11,6 +11,7 @@ from services.redaction.domain.case_table.terms import derive_id
 from services.redaction.domain.copies.comparison import apply_within
 from services.redaction.domain.marks.decisions import accepted_spans, fingerprint
 from services.redaction.domain.passages.selections import (
+    EVERYTHING,
     list_pieces,
 )
 from services.redaction.domain.passages.taking_back import TAKEN_BACK, get_shared_key
