@@ -1,6 +1,6 @@
 """Puts the redaction service together: consumers, pages and API."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from functools import partial
 from typing import cast
 
@@ -192,6 +192,18 @@ def ocr_available() -> bool:
     return find_models() is not None and load_settings().ocr
 
 
+def _on_names_changed(
+    follow_rules: Callable[[Event], None],
+    check_decisions: Callable[[Event], None],
+    event: Event,
+    _uow: UnitOfWork,
+) -> None:
+    """An officer may have redacted a name that stands in the text of a pack that has not left."""
+    follow_rules(event)
+    with ignore_destroyed_key():
+        check_decisions(event)
+
+
 def _consumers(
     units: UnitOfWorkFactory,
     vault: Vault,
@@ -205,11 +217,13 @@ def _consumers(
     ocr = ocr_available() if ocr is None else ocr
     read = partial(read_document, sandbox, ocr=ocr, jobs=count_cores())
 
+    check_decisions = partial(
+        decision_texts.check_again, units=units, vault=vault, detect=detect, prove=workshop.prove
+    )
+
     def check_texts(event: Event) -> None:
         try:
-            decision_texts.check_again(
-                event, units=units, vault=vault, detect=detect, prove=workshop.prove
-            )
+            check_decisions(event)
         finally:
             title_checker.withdraw_failing(event.case)
 
@@ -317,7 +331,7 @@ def _consumers(
         ),
         "case.upgraded": lambda event, _uow: read_again(event),
         "roles.changed": partial(role_lists.on_roles_changed, checker=title_checker),
-        "names.changed": follow_rules,
+        "names.changed": partial(_on_names_changed, follow_rules, check_decisions),
         "sources.destroyed": follow_rules,
         "document.deleted": partial(destroyed_files.on_document_deleted, vault=vault),
         "secrets.changed": on_secrets_changed,

@@ -207,6 +207,9 @@ def _list_case_duties(row: BoardRow, now: CaseNow, at: Recording, roles: set[Rol
 def _list_open_questions(now: CaseNow, at: Recording, roles: set[Role]) -> Iterator[Duty]:
     """Yield them for all who can act, also after the case is over: a report stays online."""
     redacts = not roles.isdisjoint({Role.REDACTION_OFFICER, Role.REDACTION_APPROVER})
+    if redacts and now.unapproved and not now.over:
+        words = f"The Panel's pack waits for documents to be approved ({now.unapproved})"
+        yield Duty(words, f"/redaction/cases/{at.case}/board", Status.URGENT)
     for question in now.questioned:
         if question.holds_pack:
             if not redacts:

@@ -343,3 +343,36 @@ def test_one_answer_frees_a_decision_whose_words_were_withheld_after_it_was_clea
 
     text.pass_words()
     assert text.list_marks() == []
+
+
+def test_a_signed_text_waits_for_a_name_that_an_officer_has_redacted_since(case):
+    """She decided it in one place only. One answer frees the text."""
+    text = SignedText(case, "Nobody asked why the smell of zabrowny polish was not followed up.")
+    assert text.list_marks() == []
+
+    case.upload("letter", NAMED)
+    case.decide("letter", "Zabrowny", "accepted", scope="here")
+    assert text.list_marks()
+
+    text.pass_words()
+    assert text.list_marks() == []
+
+
+def test_an_everyday_word_pauses_a_copy_if_it_was_redacted_in_that_very_spelling(case):
+    """Then nobody has guessed that it is the name."""
+    share(case, "note", "She had been left with pickle for the whole weekend.", "reviewer")
+    case.upload("letter", "The lodger, known to all as pickle, had a key.")
+
+    selected = case.locate("letter", "pickle")
+    assert not case.try_change("letter", "select", **selected, category="person")["error"]
+
+    assert get_release(case, "reviewer")["paused_documents"] == 1
+
+
+def test_a_relative_who_reads_on_the_site_is_told_that_it_is_confidential(case):
+    """He reads the words alone, without the PDF's margins."""
+    share(case, "paper-report", HIS, "father")
+    release = get_release(case, "father")
+    path = f"/bundles/{release['id']}/read/{release['items'][0]['id']}"
+
+    assert "Confidential" in said(case.exchange.visit("storage", case.make_id("father"), path).text)

@@ -147,7 +147,7 @@ def test_no_stop_is_passed_unless_it_is_named(note):
         ({"version": "another", "show": [{"passage": "0-0"}]}, "passages-changed"),
         ({"show": [{"passage": "0-9"}]}, "not-found"),
         ({"show": [{"passage": "0-0"}], "leave_out": [{"passage": "0-0"}]}, "passage-twice"),
-        ({"show": [{"passage": "0-0", "parts": [3]}]}, "not-found"),
+        ({"show": [{"passage": "0-0", "parts": [3]}]}, "parts-unknown"),
         ({"audience": "REVIEWER", "submit": True}, "audience-unknown"),
     ],
 )
@@ -251,3 +251,16 @@ def test_a_file_of_which_nothing_was_chosen_does_not_stop_the_search_of_survivin
     case.register(label="Cousin", role="relative", names=["Bryn Tudor"])
     case.settle()
     assert "on time" in case.read("note")
+
+
+@pytest.mark.parametrize("parts", [[], [1]])
+def test_parts_that_name_no_part_show_nothing(note, parts):
+    """A program's filter may match no sentence."""
+    listed = list_passages(note)
+    show = [{"passage": listed["passages"][0]["id"], "parts": parts}]
+    sent = {"audience": AUDIENCES["father"], "version": listed["version"], "show": show}
+
+    answer = send(note, "officer", "POST", "/passages", json=sent)
+
+    assert answer.status_code == 422
+    assert list_passages(note) == listed

@@ -127,6 +127,16 @@ def test_the_same_letter_about_the_right_child_is_not_held(case):
     assert _list_reasons(case, "right") == [""]
 
 
+def test_the_wrong_letter_with_a_line_about_the_right_child_is_held(case):
+    """It still names the other child."""
+    case.upload("wrong", f"About Ottoline Quarrington.\n\n{LETTER}")
+    case.withdraw("wrong")
+
+    case.upload("again", f"About Ottoline Quarrington.\n\n{LETTER}\n\nCopy to: {CHILD_NAME}.")
+
+    assert _list_reasons(case, "again") == ["twin-held"]
+
+
 def test_a_few_words_that_the_wrong_file_has_too_hold_nothing(case):
     """Any letter may have them."""
     case.upload("wrong", LETTER)

@@ -88,7 +88,8 @@ class LeftOutPassageSchema(Schema):
     """
 
     passage = fields.String(required=True)
-    parts = fields.List(fields.Integer(strict=True), load_default=list)
+    # An empty list is refused, since it would be taken for the whole passage.
+    parts = fields.List(fields.Integer(strict=True), load_default=list, validate=validate.Length(1))
     reason = fields.String(
         load_default="", validate=validate.OneOf(["", *choosing.REASONS_TO_LEAVE_OUT])
     )
@@ -217,10 +218,10 @@ def _find_positions(
 
 
 def _select_parts(parts: Sequence[Range], starts: Sequence[int]) -> list[Range]:
-    """Return the parts with these starts. Raises Invalid ``parts-missing`` if one is not there."""
+    """Return the parts with these starts. Raises Invalid ``parts-unknown`` if one is not there."""
     selected = [(start, end) for start, end in parts if start in starts]
     if len(selected) < len(set(starts)):
-        raise Invalid("parts-missing", "There is no such part in this passage.")
+        raise Invalid("parts-unknown", "Each of the parts must be the start of one that is listed.")
     return selected
 
 

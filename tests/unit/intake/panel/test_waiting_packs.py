@@ -67,3 +67,19 @@ def test_a_pack_that_has_left_is_not_said_to_wait(at):
 
     assert WAITS not in read_today(at.manager) + read_today(at.approver)
     assert WAITS not in said(at.manager.get(f"/cases/{at.case}").text)
+
+
+def test_the_second_reader_is_told_of_an_annex_that_needs_approval_again(at):
+    """An officer has redacted the words, so its copy closed."""
+    at.tell("edition.withdrawn", reason="more-taken-out", **at.about)
+
+    assert WAITS in read_today(at.approver)
+
+
+def test_the_reviewers_paused_copy_stays_on_today(at):
+    """An answer for the Panel is none for her."""
+    document = at.about["document"]
+    hers = {"edition": at.approve(document, "REVIEWER"), "document": document}
+    at.tell("edition.paused", paused=True, audience="REVIEWER", **hers)
+
+    assert f"/{document}/release?audience=REVIEWER" in at.approver.get("/today").text

@@ -27,6 +27,7 @@ from shared.records.newest import keep_newest
 
 _QUESTIONED = "questioned"
 """The ``reason`` in the note of a proved edition, while a question about it is open."""
+_PROFESSIONALS = (AudienceKind.REVIEWER, AudienceKind.PARTNER, AudienceKind.PANEL)
 
 
 def on_edition_questioned(event: Event, uow: UnitOfWork) -> None:
@@ -91,19 +92,25 @@ class QuestionedCopy(NamedTuple):
 def list_questioned_copies(cases: Collection[str], uow: UnitOfWork) -> list[QuestionedCopy]:
     """Return those that cannot wait, with a fixed number of queries.
 
-    They are the Panel's paused copies, and the copies in question for the public or a requester.
+    They are the professionals' paused copies, and those in question for the public or a requester.
     """
-    notes = uow.find(EditionNote, case=tuple(cases), reason=_QUESTIONED, state=EditionState.PROVED)
+    paused = uow.tally(
+        PauseNote, ("id",), case=tuple(cases), audience=_PROFESSIONALS, is_paused=True
+    )
+    questioned = uow.find(
+        EditionNote, case=tuple(cases), reason=_QUESTIONED, state=EditionState.PROVED
+    )
+    notes = [note for note in questioned if note.audience not in _PROFESSIONALS]
+    if paused:
+        notes += uow.find(EditionNote, id=[key for (key,) in paused], state=EditionState.PROVED)
     if not notes:
         return []
-    paused = uow.tally(PauseNote, ("id",), id=[note.id for note in notes], is_paused=True)
     names = uow.find(DocumentName, id=[note.document for note in notes])
     references = {name.id: name.reference for name in names}
     return sorted(
         {
             QuestionedCopy(note.case, note.document, references[note.document], note.audience)
             for note in notes
-            if note.audience != AudienceKind.PANEL or (note.id,) in paused
             if note.document in references
         }
     )

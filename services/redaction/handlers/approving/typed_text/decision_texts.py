@@ -42,6 +42,7 @@ from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 
 _CHECKER = Actor("redaction", "check-decision")
 _PASSED = "passed-words"
+_HIDES_MORE = frozenset({"secrets.changed", "names.changed"})
 _READER = Audience.parse(SIGNED.audience)
 _open_checker = partial(open_checker, is_in_pack=True)
 """A decision goes to the Panel in the pack, so it follows the pack's rule for dates."""
@@ -105,7 +106,7 @@ def check_again(
     detect: Detect,
     prove: Prove,
 ) -> None:
-    """Check cleared texts against a changed register or secrets, before a transaction begins.
+    """Check cleared texts against a new register, secret or name, before a transaction begins.
 
     A text that holds something of them is blocked; one that does not stays cleared, in silence.
     """
@@ -115,7 +116,7 @@ def check_again(
             text
             for text in early.find(CheckedText, case=event.case)
             if not text.is_blocked
-            if text.register_version < record.version or event.type == "secrets.changed"
+            if text.register_version < record.version or event.type in _HIDES_MORE
         ]
         earlier = early.find(PassedWords, case=event.case)
     if not stale:
@@ -127,10 +128,13 @@ def check_again(
     marks = {}
     for text in stale:
         texts = _texts(text, vault)
+        # Names change with most decisions, so the whole check runs only if the text has one.
+        if event.type == "names.changed" and not checker.list_non_secrets(texts):
+            continue
         found = _find_words(checker, texts, passed, was_cleared=True)
         marks[text.id] = checker.list_marks(texts, found, passed)
     with units() as uow:
-        for text in stale:
+        for text in (text for text in stale if text.id in marks):
             checked = replace(text, register_version=record.version)
             _keep(checked, cleared=not marks[text.id], uow=uow)
             if marks[text.id]:

@@ -123,9 +123,14 @@ def select_same_texts(
         own, theirs = words.open(file), words.open(model)
         if own is None or theirs is None or not is_same_text(own, theirs):
             return False
-        # The same standard letter names somebody else. In a longer file, other pages may do that.
-        is_longer = len(own.words) > _ABOUT_AS_LONG * len(theirs.words)
-        return is_longer or list_registered(file) <= list_registered(model)
+        # The same standard letter has a registered name in place of one of the model's names.
+        has_every_name = list_names(model) <= list_names(file)
+        is_longer = len(own.words) > _ABOUT_AS_LONG * len(theirs.words)  # by other pages, perhaps
+        return has_every_name or is_longer or list_registered(file) <= list_registered(model)
+
+    def list_names(item: Item) -> set[str]:
+        marks = uow.tally(Proposal, ("fingerprint",), item=item.id, category=PEOPLE)
+        return {fingerprint for (fingerprint,) in marks}
 
     def list_registered(item: Item) -> set[str]:
         marks = uow.tally(Proposal, ("entry",), item=item.id, category=PEOPLE, detector="register")

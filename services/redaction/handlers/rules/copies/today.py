@@ -75,6 +75,7 @@ from services.redaction.handlers.documents.selections import (
 from services.redaction.handlers.documents.transactions import join_transaction
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules.case_rules import load_kept_marks
+from services.redaction.handlers.rules.case_table.word_rules import load_word_rules
 from services.redaction.handlers.rules.found_names import find_hidden_late_names, list_late_names
 from services.redaction.handlers.rules.papers.typed_wordings import list_readable_wordings
 from services.redaction.handlers.rules.passages.hints import find_hints
@@ -454,6 +455,20 @@ class DocumentToday:
         review = self._review
         return find_hidden_late_names(review.case, [review.id], self._uow).get(review.id, set())
 
+    def _is_only_guessed(self, text: str, start: int, end: int) -> bool:
+        """Return whether a place is as "hope" is to the "Hope" whom an officer redacted."""
+        if not may_be_everyday_words(text, start, end):
+            return False
+        # A sentence's first word has its capital either way, so only small letters can tell.
+        words = text[start:end]
+        return not (words.islower() and words in self._redacted_spellings)
+
+    @cached_property
+    def _redacted_spellings(self) -> set[str]:
+        assert self._case is not None
+        stored = load_word_rules(self._review.case, self._uow, self._case.vault).stored
+        return {hidden.words for of_file in stored.values() for hidden in of_file if hidden.taken}
+
     def _describe_risk(
         self, risk: Risk, text: str, audience: Audience, unsure: set[tuple[int, int]]
     ) -> Question:
@@ -469,8 +484,7 @@ class DocumentToday:
         is_hidden_name = (
             risk.kind is RiskKind.NAME_FOUND_LATER
             and risk.id in self._hidden_late_names
-            # That "hope" is the Hope whom an officer redacted is only a guess.
-            and not all(may_be_everyday_words(text, start, end) for start, end in risk.places)
+            and not all(self._is_only_guessed(text, start, end) for start, end in risk.places)
         )
         return Question(
             id=risk.id,
