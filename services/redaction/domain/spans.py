@@ -65,6 +65,8 @@ class Reason(StrEnum):
 
 BY_HAND = "person"
 """The detector of what a person added."""
+UNSURE = 0.5
+"""The confidence of a place that a person should look at by itself."""
 BY_SENDER = "sender"
 """The detector of what the sender of a file blacked out or hid."""
 BY_VERIFIER = "verifier"

@@ -41,7 +41,7 @@ from services.redaction.domain.marks.decisions import list_covering
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.reading.senders_words import SendersWords
-from services.redaction.domain.spans import BY_EVERYDAY, Span
+from services.redaction.domain.spans import BY_EVERYDAY, UNSURE, Span
 from services.redaction.engine.detection.past_notes import restore_spans
 from services.redaction.engine.withholding.secret_matching import FoldedText, find_words
 from shared.text.folding import fold, fold_letters, fold_word
@@ -49,8 +49,6 @@ from shared.text.words import WORD
 
 TOKEN = re.compile(r"(?:[^\W_]|[\u0300-\u036f])+")
 """A word as the stored indexes of every release have it, so it cannot follow the tokeniser."""
-UNSURE = 0.5
-"""The confidence of a place that a person should look at by itself."""
 _SPACING = re.compile(r"[\s\u00ad\u2010-\u2015'\u2019-]+")
 _FEW_DIGITS = 4  # a number that is no longer, such as a year, is an everyday word
 _SHORT_ROLE = 2  # letters, as in "GP"

@@ -7,8 +7,7 @@ from collections.abc import Collection, Iterable, Iterator
 
 from services.redaction.domain.dates.birth_dates import BIRTH, QUESTIONS, SAME_DAY, name_days
 from services.redaction.domain.detection.found_names import BY_CASE, derive_day_key
-from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
-from services.redaction.engine.case_table.taken_words import UNSURE
+from services.redaction.domain.spans import BY_HAND, UNSURE, Category, Reason, Span
 
 _OF_BIRTHS = QUESTIONS | {BIRTH}
 
