@@ -22,7 +22,7 @@ from services.redaction.domain.passages.selections import (
 )
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading.model import Reading
-from services.redaction.domain.reading.reader_notes import list_pictures
+from services.redaction.domain.reading.reader_notes import list_notes, list_pictures
 from services.redaction.domain.records import Item, Review
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Replacement
@@ -212,6 +212,10 @@ class DocumentOmissions:
             unchosen = []
             for choices in _list_file_choices(item, audience, selections):
                 unchosen += list_unchosen(reading.text, passages, choices, _cover(in_passages))
+            if selections and in_passages:
+                taken = _list_withheld_pictures(reading, _cover(in_passages))
+                left_out = Covered(unchosen)
+                unchosen += [place for place in taken if not left_out.touches(*place)]
 
         gone = Covered(unchosen)
         return Omissions(
@@ -247,6 +251,21 @@ class DocumentOmissions:
         if item.reason in TWIN_REASONS.values():
             return self.open_twin(item).text
         return self.open_reading(item).text
+
+
+def _list_withheld_pictures(reading: Reading, withheld: Covered) -> list[Range]:
+    """Return the places of the printed pictures that stand inside a withheld passage.
+
+    A picture's place lies after the text, where no passage reaches, so it goes with its note.
+    """
+    notes = Covered(note for note in list_notes(reading) if withheld.holds(*note))
+    return [
+        picture.place
+        for passage in list_passages(reading)
+        if any(notes.touches(*place) for place in passage.text_ranges)
+        for picture in passage.pictures
+        if not picture.is_whole_page
+    ]
 
 
 def _list_file_choices(
