@@ -301,24 +301,33 @@ _INPUTS = {
         redaction/ApproveSchema audiences
         redaction/AssignmentSchema documents person
         redaction/AudiencesSchema audience
+        redaction/ChoosingSchema audience version
         redaction/ChronologyFileSchema agency as episode from person to words
         redaction/ChronologyQuerySchema agency as episode from person to words
         redaction/ColumnsSchema item tables
+        redaction/CopyAudienceSchema audience
+        redaction/CopyAudiencesSchema audience
+        redaction/CopyReceiptSchema audiences receipt
         redaction/DecideLabelSchema label
         redaction/DecideSchema proposals
         redaction/DecideSpotsSchema spots
         redaction/DecideValueSchema proposal
         redaction/EntrySchema keep_for shown_report_name
+        redaction/LeavingOutSchema audience version
+        redaction/LeftOutPassageSchema passage
+        redaction/PreviewReceiptSchema receipt
         redaction/PreviewSchema audience item
         redaction/RecipientsSchema audiences documents
         redaction/RegionSchema mark
         redaction/RelabelSchema into stranger
         redaction/RelabellingSchema into stranger
+        redaction/RelativeSchema audience
         redaction/RowMarkSchema key
         redaction/SearchSchema words
         redaction/SecondReadingSchema seen
         redaction/SecretsSchema secrets
         redaction/ShownPageSchema item
+        redaction/ShownPassageSchema passage stops
         redaction/StrangerSchema stranger
         redaction/TableChangeSchema change forms into key names person row shown_copies
         redaction/TableChangeSchema version words

@@ -45,6 +45,7 @@ STOPS = {
     "redaction/domain/earlier_text.py": "it finds what earlier releases stored",
     "redaction/domain/withholding/withheld.py": "it takes a withheld passage's stop, as approved copies have",
     "redaction/editions/typeset/fixed_width/lines.py": _ONE_PLACE,
+    "redaction/engine/withholding/secret_matching.py": _ENDS_LINE,
     "redaction/ner/scoring.py": "it cuts the model's passages, by which its answers are stored",
     "redaction/readers/layout/cell_paragraphs.py": _ENDS_LINE,
     "redaction/readers/layout/prose_columns.py": _ENDS_LINE,
