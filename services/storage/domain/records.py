@@ -212,6 +212,8 @@ class CaseFact:
 
     id: str
     reference: str
+    reads_on_site: bool | None = True
+    """None in a case of 0.7.0 or earlier, whose relatives may download by default."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -139,6 +139,8 @@ def _differs_on_purpose(before: Any, after: Any, place: str) -> bool:
         return after is True  # a newer reader is offered for a scan
     if re.search(r"/board'\)\.documents\[\d+\]\.(marks|decided)$", place):
         return after > before  # The upgrade searches a document that a relative has again.
+    if place.endswith(".repeats.checked"):
+        return after is ...  # Nobody skips a page any more.
     if "/whole-record.pdf" in place:
         return place.rpartition(".")[2] in _OF_RENAMED_DEADLINES
     return isinstance(before, str) and _reword(before) == after

@@ -54,11 +54,13 @@ def end_for_edition(edition: str, uow: UnitOfWork, clock: Clock) -> None:
 def being_corrected(release: str, uow: UnitOfWork) -> int:
     """How many documents of a release are away to be corrected; not those taken back for good."""
     waiting = uow.find(Correction, release=release)
+    if waiting and is_family(uow.get(Release, release).audience):
+        return 0  # Releases up to 0.7.0 stored these for relatives too.
     return sum(not uow.find(DocumentFact, id=one.document) for one in waiting)
 
 
 def _tell(release_id: str, notice: str, uow: UnitOfWork, clock: Clock) -> None:
     release = uow.get(Release, release_id)
-    if is_readable(release, clock.now()):
+    if is_readable(release, clock.now()) and not is_family(release.audience):
         body = {"release": release.id, "person": release.person, "notice": notice}
         uow.emit("release.changed", case=release.case, aggregate=release.id, body=body)

@@ -1,7 +1,7 @@
 """Whether a release may be downloaded: its own rule, else its case's, else the default."""
 
 from services.storage.domain.reader_records import DownloadRule
-from services.storage.domain.records import Release
+from services.storage.domain.records import CaseFact, Release
 from services.storage.transparency.log import Log
 from services.storage.transparency.release_entries import log_release
 from shared.domain.copies.audience import AudienceKind
@@ -24,13 +24,22 @@ def allowed(release: Release, uow: UnitOfWork) -> bool:
     kind = release.audience.partition(":")[0]
     of_kind = f"{release.case}/{kind}"
     rules = {one.id: one.allowed for one in uow.find(DownloadRule, id=(release.id, of_kind))}
-    return rules.get(release.id, rules.get(of_kind, DEFAULTS.get(kind, False)))
+    rule = rules.get(release.id, rules.get(of_kind))
+    if rule is not None:
+        return rule
+    defaults = _get_defaults(release.case, uow) if kind == AudienceKind.FAMILY else DEFAULTS
+    return defaults.get(kind, False)
+
+
+def _get_defaults(case: str, uow: UnitOfWork) -> dict[str, bool]:
+    is_older = bool(uow.count(CaseFact, id=case, reads_on_site=None))
+    return DEFAULTS | {AudienceKind.FAMILY: is_older}
 
 
 def of_case(case: str, uow: UnitOfWork) -> dict[str, bool]:
     """By kind of audience, for releases without a rule of their own, also future ones."""
     found = uow.find(DownloadRule, id=[f"{case}/{kind}" for kind in DEFAULTS])
-    return DEFAULTS | {one.id.rpartition("/")[2]: one.allowed for one in found}
+    return _get_defaults(case, uow) | {one.id.rpartition("/")[2]: one.allowed for one in found}
 
 
 def find_exceptions(case: str, uow: UnitOfWork) -> list[tuple[Release, bool]]:
