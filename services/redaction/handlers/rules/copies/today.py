@@ -23,6 +23,7 @@ from services.redaction.domain.copies.approved import (
 from services.redaction.domain.copies.boxes import get_label
 from services.redaction.domain.copies.closing import Question
 from services.redaction.domain.copies.guesses import list_replacements
+from services.redaction.domain.dates.birth_dates import name_days
 from services.redaction.domain.marks.decisions import (
     accepted_spans,
     in_doubt,
@@ -457,10 +458,10 @@ class DocumentToday:
 
     def _is_only_guessed(self, text: str, start: int, end: int) -> bool:
         """Return whether a place is as "hope" is to the "Hope" whom an officer redacted."""
-        if not may_be_everyday_words(text, start, end):
+        words = text[start:end]
+        if any(name_days(words)) or not may_be_everyday_words(text, start, end):
             return False
         # A sentence's first word has its capital either way, so only small letters can tell.
-        words = text[start:end]
         return not (words.islower() and words in self._redacted_spellings)
 
     @cached_property
