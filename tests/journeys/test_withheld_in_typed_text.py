@@ -59,4 +59,4 @@ def test_a_withheld_passage_leaves_answers_letters_questions_and_decisions(lockg
         "the name", lambda: "Tilly" in story.players["police-officer"].api("GET", named)["asked"]
     )
     marks = wait_for("the decision", lambda: manager.api("GET", f"{case}/decision")["marks"])
-    assert "withheld" in {one["category"] for one in marks}
+    assert "hidden-since" in {one["category"] for one in marks}  # It was cleared before.
