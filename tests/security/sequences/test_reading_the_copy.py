@@ -124,8 +124,11 @@ def test_she_is_told_of_a_passage_that_she_left_out_of_an_earlier_version(case):
 
 def test_leaving_more_out_needs_no_new_look_although_the_words_move_to_other_pages(case):
     """She reads a long copy, and an officer then takes most of its first page back."""
+    # Entries that shared their wording with what is taken back would be asked about.
+    fillers = "old new big red hot wet dry tin odd fat dim shy".split()
     paragraphs = [
-        f"Entry {number} says that the {'old ' * 300}kettle boiled." for number in range(12)
+        f"Entry {number} says that the {f'{word} ' * 300}kettle boiled."
+        for number, word in enumerate(fillers)
     ]
     hand_in(case, "record", "\n\n".join(paragraphs), "txt")
     Choosing(case, "record").show(*(f"Entry {number} says" for number in range(12))).submit()
