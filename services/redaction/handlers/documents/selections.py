@@ -259,13 +259,12 @@ def _list_withheld_pictures(reading: Reading, withheld: Covered) -> list[Range]:
     A picture's place lies after the text, where no passage reaches, so it goes with its note.
     """
     notes = Covered(note for note in list_notes(reading) if withheld.holds(*note))
-    return [
-        picture.place
-        for passage in list_passages(reading)
-        if any(notes.touches(*place) for place in passage.text_ranges)
-        for picture in passage.pictures
-        if not picture.is_whole_page
-    ]
+    places = []
+    for passage in list_passages(reading):
+        has_withheld_note = any(notes.touches(*place) for place in passage.text_ranges)
+        if has_withheld_note:
+            places += [picture.place for picture in passage.pictures if not picture.is_whole_page]
+    return places
 
 
 def _list_file_choices(

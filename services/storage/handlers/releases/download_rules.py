@@ -39,7 +39,7 @@ def _get_defaults(case: str, uow: UnitOfWork) -> dict[str, bool]:
 def of_case(case: str, uow: UnitOfWork) -> dict[str, bool]:
     """By kind of audience, for releases without a rule of their own, also future ones."""
     found = uow.find(DownloadRule, id=[f"{case}/{kind}" for kind in DEFAULTS])
-    return _get_defaults(case, uow) | {one.id.rpartition("/")[2]: one.allowed for one in found}
+    return _get_defaults(case, uow) | {rule.id.rpartition("/")[2]: rule.allowed for rule in found}
 
 
 def find_exceptions(case: str, uow: UnitOfWork) -> list[tuple[Release, bool]]:
