@@ -131,9 +131,12 @@ def test_no_stop_is_passed_unless_it_is_named(note):
     [stop] = stopped["stops"]
     assert stop["repeats"][0][0] in CALL
 
-    for parts in ([], [stopped["parts"][0]["start"]]):
+    refusals = [([], "fields-invalid"), ([stopped["parts"][0]["start"]], "passage-hinted")]
+    for parts, code in refusals:
         show = [{"passage": "0-0"}, {"passage": stopped["id"], "parts": parts}]
-        assert choose(note, "later", show=show).json["code"] == "passage-hinted"
+        assert choose(note, "later", show=show).json["code"] == code
+    whole = [{"passage": "0-0"}, {"passage": stopped["id"]}]
+    assert choose(note, "later", show=whole).json["code"] == "passage-hinted"
     assert list_passages(note, "later")["passages"][0]["state"] == "undecided"
     show[1]["stops"] = [stop["id"]]
     choose(note, "later", show=show)
