@@ -60,7 +60,7 @@ class CaseNow:
     """What the tasks depend on. ``lacks`` names those that are either done or not, and are not.
 
     ``in_hand`` counts documents that are being read or wait for approval, ``review`` is how far
-    redaction is with the rapid review, ``over`` why the case has ended. ``unapproved`` counts the
+    redaction is with the rapid review, ``over`` why the case has ended. ``unapproved`` names the
     documents of a signed pack whose copy for the Panel waits for a person.
     """
 
@@ -81,7 +81,7 @@ class CaseNow:
     review: WorkStage | None = None
     parked: int = 0
     over: str = ""
-    unapproved: int = 0
+    unapproved: tuple[str, ...] = ()
     questioned: tuple[OpenQuestion, ...] = ()
     words_block_pack: bool = False
     """Whether a signed pack has not left, and its own text now shows something that is hidden."""
@@ -404,7 +404,7 @@ def _review(now: CaseNow) -> Iterator[Task]:
         (
             state is DecisionState.BLOCKED,
             Status.URGENT,
-            "Remove the identifying details from the decision",
+            "Remove the identifying details from the decision, or have a second reader pass them",
         ),
         (
             state is DecisionState.CHECKING,
@@ -448,7 +448,7 @@ def _afterwards(now: CaseNow) -> Iterator[Task]:
     review, complete = now.clock(ClockCode.C5), now.decision is DecisionState.COMPLETE
     sent = now.done(ClockCode.C5) and not review.needless
     unheard = sent and "acknowledged" in now.lacks
-    held = f"The signed pack cannot be sent: get {_count(now.unapproved, 'document')} approved"
+    held = f"The signed pack cannot be sent: get {', '.join(now.unapproved)} approved"
     paused = ", ".join(question.reference for question in now.questioned if question.holds_pack)
     yield _first(
         "pack",
@@ -456,12 +456,12 @@ def _afterwards(now: CaseNow) -> Iterator[Task]:
         # These also hold for a corrected pack, although the first one stopped the clock.
         (now.words_block_pack, Status.URGENT, "The signed pack waits: see the highlighted words"),
         (paused, Status.URGENT, f"The pack waits for a second reader's answer about {paused}"),
+        (now.unapproved, Status.URGENT, f"{held} for the Panel"),
         (
             complete and now.parked and not sent,
             Status.URGENT,
             "Check the correspondence that could not be sent",
         ),
-        (now.unapproved and not sent, Status.URGENT, f"{held} for the Panel"),
         (unheard and now.days_since_pack >= _ACKNOWLEDGEMENT_DAYS, Status.URGENT, _CHASE_PANEL),
         (unheard, Status.WAITING, _UNACKNOWLEDGED),
         (sent, Status.DONE, ""),

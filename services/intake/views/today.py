@@ -18,7 +18,7 @@ from services.intake.domain.requests.asking import RequestState
 from services.intake.domain.start.earlier_steps import CONFIRMATION
 from services.intake.front import actor
 from services.intake.handlers.case_records import Recording, holding, values_of
-from services.intake.review.handlers.decision.marks import has_doubts
+from services.intake.review.handlers.decision.marks import doubts_of, has_doubts
 from services.intake.review.handlers.decision.page import listed
 from services.intake.review.handlers.holds import find_unconfirmed_decision
 from services.intake.review.handlers.information_requests.on_record import list_requests
@@ -64,6 +64,8 @@ class Duty:
     due_on: date | None = None
     task: str = ""
     caution: str = ""
+    quotes_from: str = ""
+    """Where the page fetches the words of a record that the duty is about."""
 
 
 _LATE_PACK = Duty("The signed pack has not gone to the Panel", status=Status.URGENT, task="sign")
@@ -208,13 +210,15 @@ def _list_open_questions(now: CaseNow, at: Recording, roles: set[Role]) -> Itera
     """Yield them for all who can act, also after the case is over: a report stays online."""
     redacts = not roles.isdisjoint({Role.REDACTION_OFFICER, Role.REDACTION_APPROVER})
     if redacts and now.unapproved and not now.over:
-        words = f"The Panel's pack waits for documents to be approved ({now.unapproved})"
+        words = f"The Panel's pack waits for {', '.join(now.unapproved)} to be approved"
         yield Duty(words, f"/redaction/cases/{at.case}/board", Status.URGENT)
     for question in now.questioned:
+        document, quotes_from = f"/redaction/documents/{question.document}", ""
         if question.holds_pack:
             if not redacts:
                 continue  # The manager has it as the pack's own task.
             words = f"The Panel's pack waits: {question.reference} shows words that are now hidden"
+            quotes_from = f"{document}/pausing-words"
         elif redacts or Role.MANAGER in roles:
             whom = name_audiences([question.audience])
             words = f"There is a new question about the copy of {question.reference} for {whom}"
@@ -223,8 +227,8 @@ def _list_open_questions(now: CaseNow, at: Recording, roles: set[Role]) -> Itera
         address = f"/redaction/cases/{at.case}/board"
         if redacts:
             query = urlencode({"audience": question.audience})
-            address = f"/redaction/documents/{question.document}/release?{query}"
-        yield Duty(words, address, Status.URGENT)
+            address = f"{document}/release?{query}"
+        yield Duty(words, address, Status.URGENT, quotes_from=quotes_from)
 
 
 def _list_for_manager(row: BoardRow, now: CaseNow) -> Iterator[Duty]:
@@ -307,7 +311,12 @@ def _list_for_officer(now: CaseNow, at: Recording) -> Iterator[Duty]:
 def _list_for_approver(now: CaseNow, at: Recording) -> Iterator[Duty]:
     if has_doubts(at.case, at.uow):
         address = f"/cases/{at.case}/decision/second-reading"
-        yield Duty("Check the highlighted words", address, Status.URGENT)
+        duty = Duty("Check the highlighted words", address, Status.URGENT)
+        if now.words_block_pack:
+            doubts = doubts_of(at.case, by=at.by, uow=at.uow, desk=at.desk)
+            quoted = ", ".join(dict.fromkeys(f"\u201c{doubt.words}\u201d" for doubt in doubts))
+            duty = replace(duty, caution=f"The Panel's pack waits for your answer about {quoted}")
+        yield duty
     if now.to_approve:
         yield Duty(
             f"Approve redacted documents ({now.to_approve})", f"/redaction/cases/{at.case}/board"

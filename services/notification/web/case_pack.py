@@ -19,6 +19,7 @@ from services.notification.domain.records import (
     Draft,
     Pack,
     PackLink,
+    PackState,
     PanelEdition,
 )
 from services.notification.handlers import holding, links, packing, practice_packs
@@ -35,9 +36,9 @@ from services.notification.pack.pack_parts import (
 )
 from services.notification.pack.pack_pdf import pack_pdf
 from services.notification.web.desk import Desk
-from shared.domain.errors import Conflict, Invalid
+from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.ids import new_id
-from shared.ports.vault import Actor, LogEntry
+from shared.ports.vault import COPY_WITHDRAWN, Actor, LogEntry
 from shared.records.restore_holds import PAUSED, HoldKind, find_held
 from shared.web.access.guard import identity
 
@@ -50,6 +51,7 @@ class CasePack:
     """The newest pack of a case, or its draft. ``obstacle`` is the code of why it is not given out.
 
     ``annexes`` are those that are proved by now, ``trouble`` the delivery that failed last.
+    ``awaits_collection`` says that Lockgate does not send it, and the Panel must sign in for it.
     """
 
     pack: Pack
@@ -61,6 +63,7 @@ class CasePack:
     trouble: Delivery | None
     link: PackLink | None
     earlier: tuple[Pack, ...]
+    awaits_collection: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,11 +97,12 @@ class PackDesk:
                 return None
             pack, *earlier = *drafts, *packs
             open_states = (DeliveryState.WAITING, DeliveryState.PARKED)
-            failed = [
-                one
-                for one in uow.find(Delivery, subject=pack.id, state=open_states)
-                if one.reason and one.kind is not DeliveryKind.EMAIL
+            under_way = [
+                delivery
+                for delivery in uow.find(Delivery, subject=pack.id, state=open_states)
+                if delivery.kind is not DeliveryKind.EMAIL
             ]
+            failed = [delivery for delivery in under_way if delivery.reason]
             return CasePack(
                 open_reference(pack, self.desk.vault),
                 bool(drafts),
@@ -109,11 +113,25 @@ class PackDesk:
                 next(iter(failed), None),
                 next(iter(uow.find(PackLink, id=pack.id)), None),
                 tuple(earlier),
+                awaits_collection=pack.state is PackState.READY and not under_way,
             )
 
     def contents(self, found: CasePack) -> list[Enclosure]:
         """The documents of a pack; none of one that is not given out."""
         return [] if found.obstacle else self._opened(found)[1]
+
+    def is_paused(self, found: CasePack) -> bool:
+        """Return whether the vault keeps back an annex of a pack that is ready to leave."""
+        if found.pack.state is not PackState.READY or found.obstacle:
+            return False
+        try:
+            self._require_may_leave([annex.edition for annex in found.annexes])
+        except (Conflict, Refused) as refusal:
+            # This service hears of a withdrawal a moment later, and then puts the pack right.
+            if refusal.code not in {"copy-unsearched", COPY_WITHDRAWN}:
+                raise
+            return True
+        return False
 
     def file(self, case: str, number: int) -> File:
         """The one PDF (0) or a document (from 1). Raises as ``download``, or ``file-missing``."""

@@ -35,6 +35,7 @@ def add(pages: Blueprint, packs: PackDesk) -> None:
             case=case,
             found=found,
             contents=packs.contents(found) if found else [],
+            is_paused=bool(found and packs.is_paused(found)),
             panel=packs.panel,
             mailbox=packs.mailbox,
             manages=may(Action.CASE_MANAGE, Target(case=case)),

@@ -11,6 +11,7 @@
 //   holds a line with role="status" and one element, the list. Both are fetched again until the list
 //   has data-finished. The line stays in place, and only what changes in it is read out.
 //   An element #file-alerts after them replaces the page's own; its data-title begins the page's title.
+// Quote: <strong data-module="lockgate-quote" data-source="/…"> gets the plain text that another service has there.
 // Drop zone: <input type="file" class="lockgate-drop"> shows when files hover over it, and lists several.
 // Printing: <button data-module="lockgate-print" disabled>.
 // A place of the page that its address points to, if it has tabindex="-1", gets the focus.
@@ -382,6 +383,13 @@ function progress(region) {
   return look;
 }
 
+async function quote(element) {
+  const response = await call(element.dataset.source, { headers: { Accept: "text/plain" } });
+  // Anything else is the page for signing in, or of an error. The link beside it leads to the words.
+  const isText = response.ok && response.headers.get("Content-Type").startsWith("text/plain");
+  if (isText) element.textContent = await response.text();
+}
+
 document.addEventListener("input", async ({ target }) => {
   if (!(await isOver())) return;
   const said = document.getElementById("lockgate-over") || document.createElement("p");
@@ -394,6 +402,7 @@ document.addEventListener("input", async ({ target }) => {
 
 const lists = [...document.querySelectorAll('[data-module="lockgate-progress"]')].map(progress);
 document.querySelectorAll('[data-module="lockgate-upload"]').forEach(upload);
+document.querySelectorAll('[data-module="lockgate-quote"]').forEach(quote);
 document.querySelectorAll(".lockgate-drop").forEach(dropZone);
 for (const button of document.querySelectorAll('[data-module="lockgate-print"]')) {
   button.disabled = false;

@@ -59,6 +59,12 @@ def get_release(case, whom):
     return release
 
 
+def read_pausing_words(case, name):
+    """Return what Today shows under a waiting pack."""
+    path = f"/documents/{case.make_id(name)}/pausing-words"
+    return case.exchange.visit("redaction", case.make_id("approver"), path).text
+
+
 def answer(case, name, whom):
     """The second reader says why the words may stay, and approves nothing."""
     risks = case.list_questions(name, whom)
@@ -106,6 +112,7 @@ def test_a_name_pauses_a_professionals_copy_once_a_person_has_redacted_it(case):
     assert case.list_questions("note", "reviewer")
     assert "zabrowny" in case.read("note", "reviewer")
     assert open_copy(case, annex)
+    assert read_pausing_words(case, "note") == ""
 
     assert not case.decide("letter", "Zabrowny", "accepted", scope="here")["error"]
 
@@ -115,8 +122,10 @@ def test_a_name_pauses_a_professionals_copy_once_a_person_has_redacted_it(case):
     path = f"/documents/{case.make_id('note')}"
     page = case.exchange.visit("redaction", case.make_id("officer"), path)
     assert "Paused for" in said(page.text)
+    assert read_pausing_words(case, "note") == "\u201czabrowny\u201d"
 
     answer(case, "note", "panel")
+    assert read_pausing_words(case, "note") == ""
     assert open_copy(case, annex)
     assert case.read("note", "reviewer") == ""
     answer(case, "note", "reviewer")

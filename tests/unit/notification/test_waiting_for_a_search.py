@@ -60,3 +60,32 @@ def test_a_manager_who_downloads_the_pack_is_told_to_wait(signed: Room, storage,
 
     end_search(storage, CASE, "ed-1")
     assert manager.get(address).status_code == 200
+
+
+def test_a_pack_that_the_panel_collects_says_what_it_waits_for(signed: Room, storage):
+    """Nothing tries to send such a pack, so no failure tells of the pause."""
+    room = Room(signed.units, signed.clock, vault=storage.vault, by_gateway=False)
+    manager = Site(room).client("per-manager")
+    room.turn(1)
+    room.turn(1)
+    assert "confirm that they have it" in said(manager.get(f"/cases/{CASE}/pack").text)
+
+    begin_search(storage, CASE, "ed-1")
+    page = said(manager.get(f"/cases/{CASE}/pack").text)
+    assert "One of its documents is paused" in page
+    assert "Download" not in page
+
+    end_search(storage, CASE, "ed-1")
+    assert "Download the whole pack" in said(manager.get(f"/cases/{CASE}/pack").text)
+
+
+def test_a_pack_that_has_left_is_no_draft_when_an_annex_closes(signed: Room):
+    """Its manager is told that the Panel still has the document."""
+    for _ in range(3):
+        signed.turn(1)
+    assert signed.pack().state is PackState.RECEIVED
+    signed.withdraw("ed-1", "doc-1")
+
+    page = said(Site(signed).client("per-manager").get(f"/cases/{CASE}/pack").text)
+    assert "The Panel still has what was sent" in page
+    assert "draft" not in page

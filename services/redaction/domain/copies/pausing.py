@@ -6,7 +6,7 @@ itself when the cause ends, without a new approval. Nothing here does I/O.
 
 from enum import StrEnum
 
-from services.redaction.domain.copies.closing import LiveCopy, list_new_questions
+from services.redaction.domain.copies.closing import LiveCopy, Question, list_new_questions
 from shared.domain.copies.audience import AudienceKind
 
 
@@ -20,14 +20,14 @@ class Pause(StrEnum):
     """A relative's copy is from an earlier release, and its document is being searched again."""
 
 
-def is_paused_by_question(copy: LiveCopy) -> bool:
-    """Return whether a question that arose after the approval, and has no answer, pauses a copy."""
+def list_pausing_questions(copy: LiveCopy) -> list[Question]:
+    """Return the questions that arose after the approval, have no answer, and pause a copy."""
     kind = copy.audience.kind
     if kind is AudienceKind.PUBLIC:
         # Only the manager takes a report down. One that is not published yet waits for any answer.
-        return False
+        return []
     unanswered = [question for question in list_new_questions(copy) if not question.is_answered]
     if kind is AudienceKind.FAMILY:
-        return bool(unanswered)
+        return unanswered
     # A guess must not stop a professional's work, or hold up the Panel's pack.
-    return any(question.is_hidden_elsewhere for question in unanswered)
+    return [question for question in unanswered if question.is_hidden_elsewhere]

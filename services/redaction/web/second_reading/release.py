@@ -10,9 +10,10 @@ import hashlib
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
+from textwrap import shorten
 from typing import Any
 
-from flask import Blueprint, flash, redirect, render_template, request, url_for
+from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain.marks.decisions import require_other_person
@@ -23,6 +24,7 @@ from services.redaction.domain.spans import Replacement
 from services.redaction.domain.withholding.withheld import REASONS, TO_THE_END
 from services.redaction.handlers.approving.questions.asked_risks import AskedRisk
 from services.redaction.handlers.approving.questions.clearance import MAX_NOTE, Answered, Clearance
+from services.redaction.handlers.rules.copies.live import list_pausing_places
 from services.redaction.web import views
 from services.redaction.web.desk import Desk
 from services.redaction.web.named import (
@@ -34,13 +36,14 @@ from services.redaction.web.named import (
 from services.redaction.web.withholding import withhold
 from services.redaction.web.withholding.withhold import Chosen, shown_passages, withhold_all
 from shared.domain.access.policy import Action, Target
-from shared.domain.copies.audience import Audience, name_audiences
+from shared.domain.copies.audience import Audience, AudienceKind, name_audiences
 from shared.domain.errors import Conflict, Invalid
 from shared.web.access.guard import guarded, identity, may
 from shared.web.pages.forms import Form
 
 _Places = tuple[tuple[int, tuple[str, str, str]], ...]
 PLACES_SHOWN = 8
+_LONGEST_QUOTATION = 80
 RISKS_SHOWN = 100
 """How many are asked about at a time; the next follow when these are answered."""
 RISKS = {
@@ -161,6 +164,12 @@ def add(pages: Blueprint, desk: Desk) -> None:
     def release_page(document: str) -> str:
         return _page(desk, document, Form())
 
+    @pages.get("/documents/<document>/pausing-words")
+    @guarded(Action.REDACTION_SEE, desk.find_target)
+    def pausing_words(document: str) -> Response:
+        # Today fetches these, since intake must hold no words of a record.
+        return Response(_quote_pausing_words(desk, document), mimetype="text/plain")
+
     @pages.post("/documents/<document>/release")
     @guarded(Action.REDACTION_APPROVE, desk.find_target)
     def answer_risks(document: str) -> Redirect | tuple[str, int]:
@@ -173,6 +182,19 @@ def add(pages: Blueprint, desk: Desk) -> None:
             "redaction.release_page", document=document, audience=[str(one) for one in audiences]
         )
         return redirect(where, 303)
+
+
+def _quote_pausing_words(desk: Desk, document: str) -> str:
+    """Return the words for which the Panel's copy is paused, each in quotation marks."""
+    with desk.units() as uow:
+        places = list_pausing_places(document, Audience(AudienceKind.PANEL), uow, desk.vault)
+    found = []
+    for item, own_places in places.items():
+        text = desk.reading(desk.item(item)).text
+        found += [shorten(text[start:end], _LONGEST_QUOTATION) for start, end in own_places]
+    different = [words for words in dict.fromkeys(found) if words]  # A picture has no words.
+    quoted = ", ".join(f"\u201c{words}\u201d" for words in different[:PLACES_SHOWN])
+    return f"{quoted} and more" if len(different) > PLACES_SHOWN else quoted
 
 
 def _asked() -> list[Audience]:

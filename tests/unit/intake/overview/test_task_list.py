@@ -90,7 +90,7 @@ def test_a_signed_pack_that_waits_for_an_approval_says_so(site):
     for person in (LA, ICB, POLICE):
         site.sign(version, person)
     for audience, said in (
-        ("REVIEWER", "The signed pack cannot be sent: get 1 document approved for the Panel"),
+        ("REVIEWER", "The signed pack cannot be sent: get A-01 approved for the Panel"),
         ("PANEL", "Waiting for the Panel&#39;s receipt"),
     ):
         with site.unit() as uow:

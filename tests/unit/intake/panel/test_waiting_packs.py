@@ -3,6 +3,7 @@
 import pytest
 
 from services.intake.domain.decision.decisions import DecisionState
+from shared.contracts.marks import HIDDEN_SINCE, Mark
 from shared.domain.access.policy import Role
 from tests.builders.intake.decisions import Deciding
 from tests.builders.intake.room import ICB, LA, POLICE
@@ -47,6 +48,8 @@ def test_a_paused_annex_is_on_today_until_the_answer_and_a_guess_is_not(at):
         assert reference in read_today(browser)
     question = f"/redaction/documents/{at.about['document']}/release?audience=PANEL"
     assert question in at.approver.get("/today").text
+    words = f"/redaction/documents/{at.about['document']}/pausing-words"
+    assert [words in browser.get("/today").text for browser in everybody] == [False, True, True]
     case_page = said(at.manager.get(f"/cases/{at.case}").text)
     assert WAITS in case_page
     assert "Waiting for the Panel" not in case_page
@@ -73,6 +76,23 @@ def test_the_second_reader_is_told_of_an_annex_that_needs_approval_again(at):
     """An officer has redacted the words, so its copy closed."""
     at.tell("edition.withdrawn", reason="more-taken-out", **at.about)
 
+    reference = at.site.events("document.named")[-1].body["reference"]
+    assert f"{WAITS} for {reference} to be approved" in read_today(at.approver)
+
+
+def test_so_is_the_manager_of_a_pack_that_follows_an_earlier_one(at):
+    """The first pack met the deadline, which does not make the second one complete."""
+    at.site.clock.move(minutes=1)
+    sent_at = at.site.clock.now().isoformat()
+    at.tell("panel.pack-sent", decision=at.decision.id, pack="pack-1", sent_at=sent_at)
+    at.site.clock.move(minutes=1)
+    at.send(correction="A date was wrong.")
+    for person in (LA, ICB, POLICE):
+        at.sign(person)
+    assert at.decision.is_correction
+    at.tell("edition.withdrawn", reason="more-taken-out", **at.about)
+
+    assert "cannot be sent" in read_today(at.manager)
     assert WAITS in read_today(at.approver)
 
 
@@ -83,3 +103,14 @@ def test_the_reviewers_paused_copy_stays_on_today(at):
     at.tell("edition.paused", paused=True, audience="REVIEWER", **hers)
 
     assert f"/{document}/release?audience=REVIEWER" in at.approver.get("/today").text
+
+
+def test_the_second_reader_sees_which_words_of_the_signed_text_hold_the_pack(at):
+    """The manager is led to them too."""
+    mark = Mark("rationale", 0, 3, HIDDEN_SINCE)
+    version = at.decision.version
+    at.tell("decision.marked", decision=at.decision.id, version=version, marks=[str(mark)])
+
+    [doubt] = at.approver.api("GET", f"{at.page}/second-reading").json
+    assert f"{WAITS} for your answer about \u201c{doubt['words']}" in read_today(at.approver)
+    assert WAITS in read_today(at.manager)

@@ -56,6 +56,7 @@ from services.intake.domain.panel_answers import Exchange
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers.deadlines import implied_facts, reckoned, return_clock
 from services.intake.handlers.desk import Desk
+from services.intake.handlers.documents.naming import names_of
 from services.intake.handlers.snapshot_cache import SnapshotCache
 from services.intake.review.handlers.decision.annexes import waiting_for_people
 from services.intake.review.handlers.overview.progress import Progress, by
@@ -261,7 +262,7 @@ class _Gathered:
     managed: frozenset[str]
     seats: Mapping[str, Sequence[CaseSeat]]
     progress: Progress
-    unapproved: Mapping[str, int]
+    unapproved: Mapping[str, tuple[str, ...]]
     questioned: Mapping[str, list[QuestionedCopy]]
     annexes: Mapping[str, Sequence[str]]
     held_files: Mapping[tuple[Any, ...], int]
@@ -311,17 +312,22 @@ def _unapproved(
     versions: Iterable[DecisionVersion],
     facts: Iterable[ClockFact],
     uow: UnitOfWork,
-) -> Mapping[str, int]:
-    """For each signed decision of a case that has sent nothing, how many annexes hold it up."""
-    sent = {
-        case
-        for case, recorded in by("case", facts).items()
-        if any(fact.kind in WITH_THE_PANEL for fact in drop_taken_back(recorded))
+) -> Mapping[str, tuple[str, ...]]:
+    """Return, for each signed decision whose pack has not left, the annexes that hold it up."""
+    facts_by_case = by("case", facts)
+    signed = {
+        decision.id
+        for decision in decisions
+        if decision.state is DecisionState.COMPLETE
+        if not _has_left(decision, facts_by_case.get(decision.case, []))
     }
-    signed = {d.id for d in decisions if d.state is DecisionState.COMPLETE and d.case not in sent}
     annexes = {one.decision: one.annexes for one in versions if one.decision in signed}
     waiting = waiting_for_people([one for ids in annexes.values() for one in ids], uow)
-    return {decision: len(waiting.intersection(ids)) for decision, ids in annexes.items()}
+    references = {key: name.reference for key, name in names_of(waiting, uow).items()}
+    return {
+        decision: tuple(references.get(annex, "a document") for annex in ids if annex in waiting)
+        for decision, ids in annexes.items()
+    }
 
 
 def _list_questioned(
@@ -436,7 +442,7 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
         over=over,
         messages=gathered.progress.messages(case.id, *MessageState),
         unanswered=gathered.progress.messages(case.id, *UNANSWERED),
-        unapproved=gathered.unapproved.get(decision.id, 0) if decision else 0,
+        unapproved=gathered.unapproved.get(decision.id, ()) if decision else (),
         questioned=() if gone else _list_questioned(case.id, decision, gathered),
         words_block_pack=_is_blocked_by_words(decision, gathered),
     )

@@ -14,7 +14,7 @@ from services.redaction.domain.copies.closing import (
     list_new_questions,
     shows_less_than_allowed,
 )
-from services.redaction.domain.copies.pausing import Pause, is_paused_by_question
+from services.redaction.domain.copies.pausing import Pause, list_pausing_questions
 from services.redaction.domain.recipients.relative_names import reads_name_only
 from services.redaction.domain.records import (
     CaseRegister,
@@ -108,6 +108,24 @@ def list_due_copies(
     due_ids = [edition for edition, _ in live if edition not in settled]
     editions = uow.find(Edition, id=due_ids, order_by="approved_at")
     return _Loader(case_record, uow, vault).load_all(editions, stamps, ahead or {})
+
+
+def list_pausing_places(
+    document: str, audience: Audience, uow: UnitOfWork, vault: Vault
+) -> dict[str, list[tuple[int, int]]]:
+    """Return, by file, the places of the words for which somebody's copies are paused."""
+    editions = uow.find(Edition, document=document, audience=str(audience), state=LIVE)
+    paused = uow.tally(ApprovedCopy, ("id",), document=document, pause=Pause.QUESTION.value)
+    editions = [edition for edition in editions if (edition.id,) in paused]
+    if not editions:
+        return {}
+    review = uow.get(Review, document)
+    loader = _Loader(uow.get(CaseRegister, review.case), uow, vault)
+    places = defaultdict[str, list[tuple[int, int]]](list)
+    for due in loader.load(review, editions, stamp=""):
+        for question in list_pausing_questions(due.copy):
+            places[due.edition.item] += question.keys
+    return places
 
 
 def read_until_settled(
@@ -359,7 +377,7 @@ class _Loader:
             return Pause.QUESTION if record.pause == Pause.QUESTION else None
         if self._awaits_rereading(review) and record.pause:
             return record.pause
-        return Pause.QUESTION if is_paused_by_question(copy) else None
+        return Pause.QUESTION if list_pausing_questions(copy) else None
 
     def _renew(
         self, record: ApprovedCopy, review: Review, copy: LiveCopy, today: CopyToday, stamp: str
