@@ -74,16 +74,17 @@ def _withdraw_near_copy(table):
     table.site.hear("wrong-file.decided", sha256=asked.sha256, agency=asked.agency, access="open")
 
 
-def _make_professional(table):
-    entries = [{**one, "role": "professional"} for one in REGISTER["entries"][:1]]
-    table.site.register({**REGISTER, "entries": [*entries, *REGISTER["entries"][1:]]})
+def _let_mother_read_the_name(table):
+    child, *others = REGISTER["entries"]
+    table.site.register({**REGISTER, "entries": [{**child, "keep_for": [MOTHER]}, *others]})
 
 
 CHANGES = {
     "a mark is kept": lambda t: _set_state(t.site, "asked", "Dewsbury", ProposalState.REJECTED),
     "the Keep is agreed": lambda t: t.keep("Dewsbury"),
-    "a label changes": _relabel,
     "words are taken out elsewhere": _take_out_elsewhere,
+    # That raised a question about the sentence which has this label.
+    "a label changes": _relabel,
     "a passage is withheld": lambda t: _withhold(
         t.site, "asked", TEXT.index(PRESS), PRESS, APPROVER
     ),
@@ -94,7 +95,11 @@ CHANGES = {
     "she asks for her records": lambda t: t.site.hear(
         "requester.changed", request="ask-1", audience=MOTHER, open=True
     ),
-    "the register changes": _make_professional,
+    # Whether it may stay depends on the register, whose next change alters no mark.
+    "a registered name is kept": lambda t: _set_state(
+        t.site, "asked", "Amelia", ProposalState.REJECTED
+    ),
+    "the register changes": _let_mother_read_the_name,
     "a new version is read": lambda t: t.site.accept("asked", f"New. {TEXT}".encode(), version=2),
 }
 
@@ -121,23 +126,27 @@ def _play_changes(table, monkeypatch) -> list[str]:
 
 @pytest.mark.usefixtures("site")
 def test_after_each_kind_of_change_the_questions_are_as_computed_afresh(table, monkeypatch):
-    """Each change makes a difference to them, but for two in sentences that raise no question."""
-    assert _play_changes(table, monkeypatch) == ["a label changes", "the register changes"]
+    """And each of these changes makes a difference to them."""
+    assert _play_changes(table, monkeypatch) == []
 
 
 @pytest.mark.usefixtures("site")
-@pytest.mark.parametrize("fault", ["arguments", "tokens"])
+@pytest.mark.parametrize("fault", ["arguments", "register", "tokens"])
 def test_control_a_wrong_key_is_seen(table, monkeypatch, fault):
-    """A key without the file's state, or tokens that are never renewed."""
+    """A key without the file's state or without its register, or tokens that are never renewed."""
     make = parsed_readings._Call.__init__
 
-    def leave_out_state(call, compute, arguments):
-        make(call, compute, arguments[compute is file_questions.list_questions :])
+    def leave_out(call, compute, arguments):
+        if compute is file_questions.list_questions:
+            state, recipients = arguments
+            known = replace(state, register=None) if fault == "register" else None
+            arguments = (known, recipients)
+        make(call, compute, arguments)
 
-    if fault == "arguments":
-        monkeypatch.setattr(parsed_readings._Call, "__init__", leave_out_state)
-    else:
+    if fault == "tokens":
         monkeypatch.setattr(SqlUnitOfWork, "_note_written", lambda *_: None)
+    else:
+        monkeypatch.setattr(parsed_readings._Call, "__init__", leave_out)
     with pytest.raises(AssertionError, match="stale"):
         _play_changes(table, monkeypatch)
 
