@@ -381,6 +381,7 @@ class Desk:
             marks=marks,
             state=state,
             everywhere=everywhere,
+            one_by_one=True,
             ask_first=ask_first,
             shown_copies=shown_copies,
         )

@@ -6,7 +6,7 @@ what it decides then spreads as ``term_decisions`` says, and it ends in ``reconc
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, cast
@@ -56,7 +56,6 @@ from services.redaction.handlers.deciding.undo_log import Image, UndoLog
 from services.redaction.handlers.deciding.withholding import passages as withholding
 from services.redaction.handlers.documents import labels
 from services.redaction.handlers.documents.papers.own_papers import is_paper_file
-from services.redaction.handlers.documents.recipients.record_dates import apply_to_file
 from services.redaction.handlers.documents.register.stored_register import SALT
 from services.redaction.handlers.documents.reviews import current_items, current_proposals
 from services.redaction.handlers.documents.spots import check_id
@@ -66,10 +65,9 @@ from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, l
 from services.redaction.handlers.rules.case_table.taken_words import add_chosen_words
 from services.redaction.handlers.rules.catching_up import catch_up_passages
 from services.redaction.handlers.rules.copies.closing import Closings
-from services.redaction.handlers.rules.papers.marks import load_paper_file
+from services.redaction.handlers.rules.papers.marks import find_deadlines
 from services.redaction.handlers.rules.withholding.case_secrets import name_words
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
-from shared.domain.calendar import local_date
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -323,7 +321,9 @@ def _decide(work: _Work, change: Change) -> int:
     ]
     if change["everywhere"] and state is not ProposalState.REJECTED:  # a Keep waits to be agreed
         wanted += _elsewhere(work, {one.fingerprint for one in work.for_case}, seen, state)
-    return proposals.set_state(wanted, state, by.person, work.uow, by.clock)
+    is_one_value = len({mark.fingerprint for mark in named}) == 1
+    answered = seen if is_one_value or change.get("one_by_one") else ()
+    return _decide_many(work, wanted, state, answered)
 
 
 def _follows_taking_out(mark: Proposal, wanted: ProposalState) -> bool:
@@ -612,32 +612,34 @@ def _decide_label(work: _Work, change: Change) -> int:
     lost = {one.fingerprint for one in marks if one.id in work.conflicts}
     work.for_case = [replace(one, state=state) for one in marks if one.fingerprint not in lost]
     reached = proposals.select_reached(marks, state, work.review.id)
-    return proposals.decide_marks(reached, seen, state, by.person, work.uow, by.clock)[0]
+    overtaken = set(work.conflicts)
+    return _decide_many(work, [mark for mark in reached if mark.id not in overtaken], state)
 
 
 def _accept_rest(work: _Work, _change: Change) -> int:
+    marks = current_proposals(work.review, work.uow)
+    rest = [mark for mark in marks if mark.state is ProposalState.OPEN]
+    return _decide_many(work, rest, ProposalState.ACCEPTED)
+
+
+def _decide_many(
+    work: _Work, marks: Sequence[Proposal], state: ProposalState, answered: Collection[str] = ()
+) -> int:
+    """Decide the marks that one press reaches, and return how many changed.
+
+    Redacting a paper's date rewords it. So one that may be a deadline is redacted only if its id is
+    among those that were ``answered`` by themselves.
+    """
     by, uow = work.by, work.uow
-    review = proposals.open_review(work.review.id, uow)
-    rest = [mark for mark in current_proposals(review, uow) if mark.state is ProposalState.OPEN]
-    deadlines = _find_deadlines(work, rest)
-    rest = [mark for mark in rest if mark.id not in deadlines]
-    return proposals.set_state(rest, ProposalState.ACCEPTED, by.person, uow, by.clock)
-
-
-def _find_deadlines(work: _Work, marks: Sequence[Proposal]) -> set[str]:
-    """Return the ids of those marks of a paper that may be deadlines."""
-    review, uow = work.review, work.uow
-    with_dates = {mark.item for mark in marks if mark.category in DATES}
-    deadlines = set()
-    for item in work.items() if with_dates else ():
-        if item.id not in with_dates or not is_paper_file(item, uow):
-            continue
-        text = work.by.open(item).reading.text
-        register = apply_to_file(work.open_register(), item, uow)
-        file = load_paper_file(review, item, text, register, uow, work.by.vault)
-        handed_in = local_date(review.received_at)
-        deadlines |= {mark.id for mark in file.marks if file.may_be_deadline(mark, handed_in)}
-    return deadlines
+    deadlines: set[str] = set()
+    if state is ProposalState.ACCEPTED:
+        with_dates = {m.item for m in marks if m.category in DATES and m.id not in answered}
+        for item in uow.find(Item, id=sorted(with_dates)):
+            if is_paper_file(item, uow):
+                review, text = uow.get(Review, item.document), by.open(item).reading.text
+                deadlines |= find_deadlines(review, item, text, work.open_register(), uow, by.vault)
+    wanted = [mark for mark in marks if mark.id in answered or mark.id not in deadlines]
+    return proposals.set_state(wanted, state, by.person, uow, by.clock)
 
 
 def _add_words(work: _Work, change: Change) -> int:

@@ -56,7 +56,7 @@ from services.redaction.handlers.deciding.marks.proposals import open_review
 from services.redaction.handlers.deciding.undo.notes import list_entries
 from services.redaction.handlers.deciding.withholding import case_places
 from services.redaction.handlers.documents.labels import open_labels
-from services.redaction.handlers.documents.papers.own_papers import is_paper
+from services.redaction.handlers.documents.papers.own_papers import is_paper, is_paper_file
 from services.redaction.handlers.documents.recipients.record_dates import apply_to_records
 from services.redaction.handlers.documents.recipients.relatives import list_invited
 from services.redaction.handlers.documents.recipients.requesters import list_requesters
@@ -71,6 +71,7 @@ from services.redaction.handlers.reading.open_files import OpenFile, OpenFiles
 from services.redaction.handlers.reading.repeats.repeated_pages import CopiedPage, describe_copies
 from services.redaction.handlers.rules.copies.closing import WouldWithdraw
 from services.redaction.handlers.rules.found_names import list_found_by_rules
+from services.redaction.handlers.rules.papers.marks import find_deadlines
 from services.redaction.handlers.rules.secret_questions import describe_repeats
 from services.redaction.handlers.rules.withholding.likenesses import (
     Alike,
@@ -244,7 +245,10 @@ class Workbench:
         found, record = self._marks.of(
             rows.review, rows.register, self._register(rows.register), files, identity().actor
         )
+        deadlines = self._find_deadlines(rows.review, files.values(), register)
         for mark in found["marks"]:
+            if mark["id"] in deadlines:
+                mark["doubt"] = True  # No button that redacts many marks counts a doubt.
             if mark["id"] in needless:
                 mark["needless"] = True
             if (mark["id"],) in from_all:
@@ -255,6 +259,20 @@ class Workbench:
             outcomes |= recall_outcomes(self._desk, file.item, file.reading, register)
         _add_outcomes(shown, outcomes)
         return shown, replace(rows, register=record).tag
+
+    def _find_deadlines(
+        self, review: Review, files: Iterable[OpenFile], register: Register
+    ) -> set[str]:
+        deadlines: set[str] = set()
+        if review.agency != PARTNERSHIP or review.state is not ReviewState.PROPOSED:
+            return deadlines
+        vault = self._desk.vault
+        with self._desk.units() as uow:
+            for file in files:
+                if is_paper_file(file.item, uow):
+                    text = file.reading.text
+                    deadlines |= find_deadlines(review, file.item, text, register, uow, vault)
+        return deadlines
 
     def page(self, document: str, item: str, number: int, picture: str) -> Json:
         """One page's text with its words, if it has a ``picture``, or else its blocks."""

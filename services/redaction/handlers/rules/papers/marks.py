@@ -46,6 +46,7 @@ from services.redaction.handlers.documents.transactions import join_transaction
 from services.redaction.handlers.rules.case_rules import OF_WORK, CaseRules
 from services.redaction.handlers.rules.papers.record_names import select_named_in_records
 from services.redaction.handlers.rules.secret_questions import load_file_secrets
+from shared.domain.calendar import local_date
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.document_names import IMPROVEMENTS, REPORT
 from shared.ports.unit_of_work import UnitOfWork
@@ -97,6 +98,15 @@ def load_paper_file(
         in_records=list_in_records(review, text, marks, uow, vault),
         hidden_names=list_hidden_names(rules, readers),
     )
+
+
+def find_deadlines(
+    review: Review, item: Item, text: str, register: Register, uow: UnitOfWork, vault: Vault
+) -> set[str]:
+    """Return the ids of the marks in a file of a paper that may be deadlines."""
+    file = load_paper_file(review, item, text, apply_to_file(register, item, uow), uow, vault)
+    handed_in = local_date(review.received_at)
+    return {mark.id for mark in file.marks if file.may_be_deadline(mark, handed_in)}
 
 
 def list_hidden_names(rules: CaseRules, readers: Sequence[Audience]) -> set[HiddenName]:
