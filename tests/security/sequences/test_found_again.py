@@ -85,6 +85,49 @@ def test_a_birth_that_is_found_later_is_asked_about_in_what_was_shared(case):
     assert case.read("chart", "reviewer") == ""
 
 
+SHARED = {"chart": "03/06/2019", "crew": "3.6.19", "phone": "3rd June 2019"}
+
+
+def _share_three(case):
+    for name, day in SHARED.items():
+        case.upload(name, f"The {name} was seen on {day}.")
+        case.share(name, "reviewer")
+
+
+def test_one_officer_hides_a_later_birth_in_all_that_was_shared(case):
+    """Her answer hides the birth itself too. Each closed copy then needs only its approval."""
+    _share_three(case)
+    case.upload("midwife", BORN)
+    assert len(case.find_row("03/06/2019")["sentences"]) == len(SHARED)
+
+    assert case.send_row("officer", "take-out", "03/06/2019")["status"] == 200
+
+    assert _list_states(case, "midwife", "3 June 2019") == ["accepted"]
+    for name in SHARED:
+        assert case.read(name, "reviewer") == ""
+        assert case.list_questions(name, "reviewer") == []
+    case.approve("crew", "reviewer")
+    assert "on [date: June 2019]." in case.read("crew", "reviewer")
+
+
+def test_two_people_keep_a_later_birth_in_all_that_was_shared(case):
+    """No copy closes, no document is opened again, and the birth itself is not kept."""
+    _share_three(case)
+    case.upload("midwife", BORN)
+    case.change_register()
+
+    case.send_row("officer", "keep", "03/06/2019")
+    assert case.list_questions("chart", "reviewer")
+    case.send_row("approver", "agree", "03/06/2019", reason="identifies-nobody")
+
+    for name, written in SHARED.items():
+        assert case.list_questions(name, "reviewer") == []
+        assert written in case.read(name, "reviewer")
+        assert case.ask_about(name, "officer", "GET", "/workbench")["state"] == "submitted"
+    case.share("midwife", "reviewer")
+    assert "3 June" not in case.read("midwife", "reviewer")
+
+
 @pytest.mark.parametrize(
     ("answer", "printed"), [("offer", "weighed in June 2019."), ("pass", "weighed on 3 June 2019.")]
 )
@@ -133,6 +176,18 @@ def test_a_registered_name_in_small_letters_is_one_row(case, name):
     assert case.read("note-1", "reviewer") == ""
     case.share("note-0", "reviewer")
     assert "Collected by [name]. Staff will ring" in case.read("note-0", "reviewer")
+
+
+def test_the_row_of_an_everyday_word_lists_each_sentence(case):
+    """Only one of them may mean the person, so a sample of three is not enough."""
+    _register_tank(case)
+    kinds = ("fish", "water", "fuel", "septic")
+    case.upload("visit", "\n\n".join(f"The {kind} tank was clean." for kind in kinds))
+    case.upload("note", COLLECTED[0])
+
+    row = case.find_row("tank")
+
+    assert len(row["sentences"] + row.get("more_sentences", [])) == len(kinds) + 1
 
 
 def test_an_everyday_word_that_is_kept_is_not_asked_about_again(case):

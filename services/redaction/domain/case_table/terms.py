@@ -12,7 +12,7 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import Any, NamedTuple
 
-from services.redaction.domain.dates.birth_dates import SAME_DAY, name_days
+from services.redaction.domain.dates.birth_dates import BIRTH, SAME_DAY, name_days
 from services.redaction.domain.detection.overlap import DETAILS, PEOPLE
 from services.redaction.domain.marks.decisions import BY_RULES, is_given, is_unsure
 from services.redaction.domain.marks.groups import NAMED
@@ -142,6 +142,8 @@ class Term:
     form: str = ""
     written: dict[str, int] = field(default_factory=dict)
     marks: list[Marks] = field(default_factory=list)
+    same_day: str = ""
+    """For an unregistered birth, the id of the term of the ordinary dates that equal it."""
 
 
 def is_stranger(category: str, entry: str, detector: str) -> bool:
@@ -245,7 +247,8 @@ class Terms:
     def meet_value(self, key: MarkKey, words: str) -> Term:
         """The term of a mark whose label does not follow from the other names of its file."""
         if key.label == SAME_DAY:
-            return self._meet_day(key, words)
+            day = self._name_day(words)
+            return self.add_term(Term(day, RowKey(Owner.VALUE, day, doubt=True), key.category))
         matched, by_hand = key.detector == "register", is_given(key.detector, key.entry)
         resolved = is_resolved(key.category, key.entry, key.detector)
         is_known = resolved and key.label in self.labeller.assigned.values()
@@ -275,13 +278,14 @@ class Terms:
             form = self.labeller.normal(words)
             row = RowKey(Owner.LABEL, self.labeller.label(key.label, words), doubt)
         self._terms[known] = Term(name, row, key.category, registered, form)
+        if key.label == BIRTH and not registered:
+            self._terms[known].same_day = self._name_day(words)
         return self._terms[known]
 
-    def _meet_day(self, key: MarkKey, words: str) -> Term:
-        """Return the one term of the day of a birth, however it is written."""
+    def _name_day(self, words: str) -> str:
+        """Return the id of the one term of the day of a birth, however it is written."""
         day = f"day\0{name_days(words)}".encode()
-        name = hmac.digest(self._salt, day, "sha256").hex()[:32]
-        return self.add_term(Term(name, RowKey(Owner.VALUE, name, doubt=True), key.category))
+        return hmac.digest(self._salt, day, "sha256").hex()[:32]
 
 
 def _shorten(key: MarkKey) -> tuple[object, ...]:

@@ -17,6 +17,7 @@ from typing import Protocol
 from services.redaction.domain.dates.birth_dates import (
     CONFIRMED,
     QUESTIONS,
+    SAME_DAY,
     UNCLEAR,
     forget_answer,
     is_confirmed,
@@ -163,6 +164,15 @@ def in_doubt(proposal: Proposal) -> bool:
     if proposal.candidates:
         return not is_identified(proposal)
     return is_unsure(proposal.detector, proposal.confidence)
+
+
+def is_open_day(mark: Proposal) -> bool:
+    """Return whether a mark is the undecided question about a date that equals a birth.
+
+    No other mark can be undecided in a document that was sent on. There it only gives the date its
+    row in the case's table: copies treat the date as before until that row is answered.
+    """
+    return mark.label == SAME_DAY and mark.state is ProposalState.OPEN
 
 
 def is_identified(proposal: Proposal) -> bool:

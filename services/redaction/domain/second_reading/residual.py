@@ -227,7 +227,7 @@ def residual_risks(
         # A paper's months, ages and rare facts still count in combination.
         if not is_kept_by_rule(one) or one.category in READ_BY_SOME
         # The mark of the ordinary date under it says what can be read.
-        if not (one.label == SAME_DAY and one.state is ProposalState.REJECTED)
+        if not (one.label == SAME_DAY and one.state is not ProposalState.ACCEPTED)
     ]
     visible = [
         replace(one, whole=True) if (one.start, one.end) in own else one

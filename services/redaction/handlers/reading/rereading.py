@@ -12,7 +12,7 @@ from services.redaction.domain.detection.found_names import BY_CASE, FileFinding
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.detection.taken_names import keep_names_in_pieces
 from services.redaction.domain.detection.taken_numbers import drop_marks_in_taken_numbers
-from services.redaction.domain.marks.decisions import carry_forward, span_of
+from services.redaction.domain.marks.decisions import carry_forward, is_open_day, span_of
 from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.names.person_labels import owned
 from services.redaction.domain.ranges import Covered
@@ -278,7 +278,7 @@ def _propose_again(
     spotted = {one.item for one in add_new_spots(found.spots, uow)}
     new = _swap(known, merged, uow) or bool(changed or spotted)
     open_again = bool(changed or spotted) or any(
-        p.state is ProposalState.OPEN for p in merged.values()
+        mark.state is ProposalState.OPEN and not is_open_day(mark) for mark in merged.values()
     )
     reopened = current.state is ReviewState.SUBMITTED and open_again
     current = replace(

@@ -25,6 +25,7 @@ from services.redaction.domain.detection.found_names import (
 )
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.marks.decisions import list_covering
+from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import (
     UNDER_REVIEW,
@@ -291,6 +292,8 @@ def list_late_names(
             origin = names.find_origin(question.item, key)
             if is_day_key(key):
                 source = f"Found as a date of birth in {titles.get(origin, 'this document')}"
+                if review.agency != PARTNERSHIP:
+                    source += ". One answer in People, places and numbers settles every record"
             else:
                 source = f"Found as a name in {titles.get(origin, _ELSEWHERE)}"
         questions.append(replace(question, source=source))
@@ -440,9 +443,10 @@ def _find_late_names(reviews: Sequence[Review], uow: UnitOfWork) -> dict[str, li
 def _ask_about_mentions(findings: FileFindings, marks: Sequence[_Mark]) -> list[_LateName]:
     """Return one question for each name in a file that no mark covers, with all its places."""
     covered = _find_covered(marks)
-    # The day of a birth always lies under the mark of an ordinary date.
+    # The day of a birth lies under an ordinary date's mark, and under its own until it is decided.
+    decided = [mark for mark in marks if mark.state is not ProposalState.OPEN]
     covered_days = _find_covered(
-        [mark for mark in marks if mark.category != Category.DATE or mark.detector == BY_HAND]
+        [mark for mark in decided if mark.category != Category.DATE or mark.detector == BY_HAND]
     )
     phrases: list[_Phrase] = []
     for key, start, end in findings.list_mentions():

@@ -19,7 +19,7 @@ from services.redaction.domain.names.person_labels import suggest_people
 from services.redaction.domain.recipients.policy import Treatment
 from services.redaction.domain.records import CaseRegister, Item, ProposalState, Spot
 from services.redaction.domain.register.entries import EntryKind, Register
-from services.redaction.domain.spans import Category
+from services.redaction.domain.spans import BY_REGISTERED_WORD, Category
 from services.redaction.handlers.approving.needless_marks import (
     RecordRecipients,
     list_record_recipients,
@@ -52,6 +52,7 @@ from shared.web.access.guard import identity
 Json = dict[str, Any]
 WORDS_SHOWN = 20
 _UNREAD_SHOWN = 20
+_MOST_SENTENCES = 50  # Each may open a file.
 _TRIED = 12  # places, since many are copies of one sentence
 READERS = {
     "the reviewer": Audience(AudienceKind.REVIEWER),
@@ -256,8 +257,8 @@ def open_roles(desk: Desk, case: str, rows: Sequence[Row]) -> dict[str, str]:
 def show_places(desk: Desk, table: Table, row: Row) -> Json:
     """Three ``sentences`` or ``pictures``, of different forms and files if there are any.
 
-    Of a Keep they are those that no agreement covers yet, and ``more_sentences`` follow. Each
-    opening of a file is logged.
+    Of a Keep they are those that no agreement covers yet. ``more_sentences`` follow for a Keep, and
+    for a registered name that is also a word. Each opening of a file is logged.
     """
     if unread := dict(islice(table.case.list_unread_sentences(row).items(), _UNREAD_SHOWN)):
         with desk.units() as uow:
@@ -266,21 +267,27 @@ def show_places(desk: Desk, table: Table, row: Row) -> Json:
         said = [one | {"id": key} for key, one in zip(unread, quoted, strict=True)]
         return {"sentences": said[:SENTENCES], "more_sentences": said[SENTENCES:], "pictures": []}
     in_turn = [one for some in zip_longest(*(t.marks for t in row.terms)) for one in some if one]
-    by_file = {one.key.item: one for one in reversed(in_turn[:_TRIED])}
-    chosen = list(dict.fromkeys([*reversed(by_file.values()), *in_turn[:_TRIED]]))[:_TRIED]
+    most, tried = SENTENCES, _TRIED
+    if any(marks.key.detector == BY_REGISTERED_WORD for marks in in_turn):
+        # A single sentence may mean the person, so a sample cannot answer this row.
+        most = tried = _MOST_SENTENCES
+    by_file = {one.key.item: one for one in reversed(in_turn[:tried])}
+    chosen = list(dict.fromkeys([*reversed(by_file.values()), *in_turn[:tried]]))[:tried]
     with desk.units() as uow:
         found, names = find_marks(chosen, uow), name_documents(table.case.record.id, uow)
     first = dict(found)
     marks = [*(first[one] for one in chosen if one in first), *(mark for _, mark in found)]
     different = {one.anchor: one for one in reversed(marks)}
-    marks = [one for one in dict.fromkeys(marks) if different[one.anchor] is one][:SENTENCES]
+    marks = [one for one in dict.fromkeys(marks) if different[one.anchor] is one][:most]
     if row.category == PICTURE:
         with desk.units() as uow:
             spots = uow.find(Spot, id=[one.id for one in marks])
         pictures = [asdict(one) | {"name": names[one.document]} for one in spots]
         return {"sentences": [], "pictures": pictures}
     places = [(table.case.files[one.item][1], one.start, one.end) for one in marks]
-    return {"sentences": _quote(desk, places, names), "pictures": []}
+    quoted = _quote(desk, places, names)
+    more = {"more_sentences": quoted[SENTENCES:]} if len(quoted) > SENTENCES else {}
+    return {"sentences": quoted[:SENTENCES], **more, "pictures": []}
 
 
 def _quote(

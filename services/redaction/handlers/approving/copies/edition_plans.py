@@ -7,7 +7,12 @@ from operator import attrgetter
 from typing import Any
 
 from services.redaction.domain.copies.boxes import place_boxes
-from services.redaction.domain.marks.decisions import accepted_spans, is_kept_by_rule, span_of
+from services.redaction.domain.marks.decisions import (
+    accepted_spans,
+    is_kept_by_rule,
+    is_open_day,
+    span_of,
+)
 from services.redaction.domain.papers.agency_wording import Agency
 from services.redaction.domain.passages.outlines import list_outlines
 from services.redaction.domain.passages.record_passages import Picture
@@ -25,6 +30,7 @@ from services.redaction.domain.records import (
     ProposalState,
     Region,
     Review,
+    ReviewState,
     Spot,
     SpotState,
 )
@@ -100,6 +106,9 @@ class FilePlans:
                 uow,
             )
             self._proposals = sorted(find_proposals(item, uow), key=attrgetter("id"))
+            if review.state is ReviewState.SUBMITTED:
+                # A copy that is approved now has such a day, so its preview must not hide it.
+                self._proposals = [mark for mark in self._proposals if not is_open_day(mark)]
             self._regions = uow.find(Region, item=item.id)
             self._pictures = {f"{item.id}.{part}": note for part, note in list_pictures(reading)}
             self._covers = uow.find(Region, item=tuple(self._pictures))

@@ -67,7 +67,7 @@ def follow_rules(
 ) -> list[Proposal]:
     """Set the state of each mark that no person decided, and return the marks that changed.
 
-    In a document that was sent on, nothing is reopened or newly kept, and what may no longer be
+    In a document that was sent on, nothing is reopened or shown again, and what may no longer be
     kept is taken out. Its file is noted as ``waiting`` until the document is opened again.
     """
     loaded = load_terms(case, uow, vault, document=documents)
@@ -233,7 +233,8 @@ def _plan_following(loaded: CaseTerms, rules: WordRules, uow: UnitOfWork) -> _Pl
             wanted = _choose_state(marks, term, rules)
             is_sent_on = review.state is not ReviewState.PROPOSED
             if is_sent_on:
-                state = _limit_after_sending_on(marks.state, wanted)
+                binds = rules.decisions.find_binding(term.id) is not None
+                state = _limit_after_sending_on(marks.state, wanted, binds=binds)
                 if state is not wanted:
                     plan.waiting_files.add(item.id)
             elif marks.state is _KEPT and wanted is _OPEN and has_copies(item.id):
@@ -270,8 +271,13 @@ def _follows_case(marks: Marks, term: Term, decisions: Decisions) -> bool:
     return marks.state is _OPEN or marks.decided_by == FOR_CASE
 
 
-def _limit_after_sending_on(present: ProposalState, wanted: ProposalState) -> ProposalState:
-    """Return the state for a mark of a document that was sent on. Only a Keep can end there."""
+def _limit_after_sending_on(
+    present: ProposalState, wanted: ProposalState, *, binds: bool
+) -> ProposalState:
+    """Return the state for a mark of a document that was sent on. No redaction ends there."""
+    if present is _OPEN and (binds or wanted is _KEPT):
+        # As with a name, a redaction that does not hold for the whole case only pauses its copies.
+        return wanted
     if present is _KEPT and wanted is not _KEPT:
         return _OUT
     return present
@@ -290,6 +296,9 @@ def _choose_state(marks: Marks, term: Term, rules: WordRules) -> ProposalState:
         return _OPEN if state is _OUT else state
     if state is _OUT:
         return state
+    if term.same_day and term.id not in decisions.made and decisions.find_hiding(term.same_day):
+        # Whoever hides the dates that equal a birth hides the birth. A Keep of them says nothing.
+        return _OUT
 
     hidden = rules.find_for_mark(marks.key, term)
     if hidden is None:

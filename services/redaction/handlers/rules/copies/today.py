@@ -28,6 +28,7 @@ from services.redaction.domain.marks.decisions import (
     accepted_spans,
     in_doubt,
     is_identified,
+    is_open_day,
     matches_register,
     span_of,
 )
@@ -47,6 +48,7 @@ from services.redaction.domain.records import (
     ProposalState,
     Region,
     Review,
+    ReviewState,
     RiskAnswer,
     Spot,
 )
@@ -371,6 +373,9 @@ class DocumentToday:
         readers: Mapping[Audience, RequestersCopy | None],
     ) -> dict[Audience, list[Question]]:
         undecided = [mark for mark in marks if mark.state is ProposalState.OPEN]
+        if self._review.state is ReviewState.SUBMITTED:
+            # There such a day is among the risks, which a second reader can answer.
+            undecided = [mark for mark in undecided if not is_open_day(mark)]
         unsure = {
             (mark.start, mark.end) for mark in marks if matches_register(mark) and in_doubt(mark)
         }

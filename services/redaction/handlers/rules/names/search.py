@@ -1,8 +1,8 @@
 """Searches a case's files for its names, and for the words that people took out.
 
 What is found is proposed to the officer. Words that hold for the whole case are taken out at once
-where the match is certain, also in a document that was sent on. Nothing else can be proposed in
-such a document: its file is noted as ``waiting``, and ``found_names`` asks the second reader.
+where the match is certain, also in a document that was sent on. Only the day of a birth is proposed
+in such a record. The file is noted as ``waiting``, and ``found_names`` asks the second reader.
 """
 
 from collections.abc import Collection, Sequence
@@ -22,7 +22,7 @@ from services.redaction.domain.detection.found_names import (
     unpack_numbers,
 )
 from services.redaction.domain.detection.overlap import READ_BY_SOME
-from services.redaction.domain.marks.decisions import proposed, span_of
+from services.redaction.domain.marks.decisions import is_open_day, proposed, span_of
 from services.redaction.domain.marks.term_records import FOR_CASE
 from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.reading.model import Reading
@@ -64,6 +64,7 @@ from services.redaction.handlers.documents.case_files import (
     is_source,
 )
 from services.redaction.handlers.documents.copies.withdrawals import LIVE
+from services.redaction.handlers.documents.papers.own_papers import is_paper_file
 from services.redaction.handlers.documents.parsed_readings import compute_once
 from services.redaction.handlers.documents.register.stored_register import open_salt
 from services.redaction.handlers.documents.reviews import open_reading
@@ -361,11 +362,17 @@ def search_file(
     if review.state is ReviewState.PROPOSED:
         is_waiting = False
     else:
-        # In a document that was sent on, nothing is proposed and nothing is shown again. Only what
-        # hides more is stored, and the rest waits until the document is open.
+        # In a document that was sent on, nothing is shown again. What hides more is stored, and
+        # the rest waits until the document is open.
         hiding_more = [mark for mark in to_store if _hides_more(mark, derived.get(mark.id))]
         is_waiting = findings.waiting or bool(to_remove) or hiding_more != to_store
-        to_store, to_remove = hiding_more, set()
+        # The day of a birth needs its mark, so that one answer in the table reaches every record.
+        # A paper is answered on its own page.
+        days = [mark for mark in to_store if is_open_day(mark) and mark.detector == BY_CASE]
+        if days and is_paper_file(item, uow):
+            days = []
+        to_store = hiding_more + [day for day in days if day.id not in derived]
+        to_remove = {mark_id for mark_id in to_remove if is_open_day(derived[mark_id])}
 
     uow.save(replace(findings, waiting=is_waiting))
     replaced = derived.keys() & {mark.id for mark in to_store}
