@@ -381,7 +381,6 @@ class Desk:
             marks=marks,
             state=state,
             everywhere=everywhere,
-            one_by_one=True,
             ask_first=ask_first,
             shown_copies=shown_copies,
         )

@@ -365,7 +365,7 @@ class Room:
     def decide_here(self, document: str, state: ProposalState = ProposalState.ACCEPTED) -> None:
         """Give every mark of a document one state, in these places only."""
         marks = {one.id: one.state for one in self.proposals(document) if one.state is not state}
-        how = {"state": state, "everywhere": False, "scope": "here", "one_by_one": True}
+        how = {"state": state, "everywhere": False, "scope": "here"}
         if marks:
             self.act(Desk.apply_change, document, "decide", marks=marks, **how)
 

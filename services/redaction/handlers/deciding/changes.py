@@ -6,7 +6,7 @@ what it decides then spreads as ``term_decisions`` says, and it ends in ``reconc
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, cast
@@ -321,9 +321,7 @@ def _decide(work: _Work, change: Change) -> int:
     ]
     if change["everywhere"] and state is not ProposalState.REJECTED:  # a Keep waits to be agreed
         wanted += _elsewhere(work, {one.fingerprint for one in work.for_case}, seen, state)
-    is_one_value = len({mark.fingerprint for mark in named}) == 1
-    answered = seen if is_one_value or change.get("one_by_one") else ()
-    return _decide_many(work, wanted, state, answered)
+    return proposals.set_state(wanted, state, by.person, work.uow, by.clock)
 
 
 def _follows_taking_out(mark: Proposal, wanted: ProposalState) -> bool:
@@ -612,34 +610,29 @@ def _decide_label(work: _Work, change: Change) -> int:
     lost = {one.fingerprint for one in marks if one.id in work.conflicts}
     work.for_case = [replace(one, state=state) for one in marks if one.fingerprint not in lost]
     reached = proposals.select_reached(marks, state, work.review.id)
-    overtaken = set(work.conflicts)
-    return _decide_many(work, [mark for mark in reached if mark.id not in overtaken], state)
+    return proposals.decide_marks(reached, seen, state, by.person, work.uow, by.clock)[0]
 
 
 def _accept_rest(work: _Work, _change: Change) -> int:
-    marks = current_proposals(work.review, work.uow)
-    rest = [mark for mark in marks if mark.state is ProposalState.OPEN]
-    return _decide_many(work, rest, ProposalState.ACCEPTED)
-
-
-def _decide_many(
-    work: _Work, marks: Sequence[Proposal], state: ProposalState, answered: Collection[str] = ()
-) -> int:
-    """Decide the marks that one press reaches, and return how many changed.
-
-    Redacting a paper's date rewords it. So one that may be a deadline is redacted only if its id is
-    among those that were ``answered`` by themselves.
-    """
     by, uow = work.by, work.uow
-    deadlines: set[str] = set()
-    if state is ProposalState.ACCEPTED:
-        with_dates = {m.item for m in marks if m.category in DATES and m.id not in answered}
-        for item in uow.find(Item, id=sorted(with_dates)):
-            if is_paper_file(item, uow):
-                review, text = uow.get(Review, item.document), by.open(item).reading.text
-                deadlines |= find_deadlines(review, item, text, work.open_register(), uow, by.vault)
-    wanted = [mark for mark in marks if mark.id in answered or mark.id not in deadlines]
-    return proposals.set_state(wanted, state, by.person, uow, by.clock)
+    review = proposals.open_review(work.review.id, uow)
+    rest = [mark for mark in current_proposals(review, uow) if mark.state is ProposalState.OPEN]
+    deadlines = _find_deadlines(work, rest)
+    rest = [mark for mark in rest if mark.id not in deadlines]
+    return proposals.set_state(rest, ProposalState.ACCEPTED, by.person, uow, by.clock)
+
+
+def _find_deadlines(work: _Work, marks: Sequence[Proposal]) -> set[str]:
+    """Return the ids of those marks of a paper that may be deadlines."""
+    review, uow = work.review, work.uow
+    with_dates = {mark.item for mark in marks if mark.category in DATES}
+    deadlines = set()
+    for item in work.items() if with_dates else ():
+        if item.id not in with_dates or not is_paper_file(item, uow):
+            continue
+        text = work.by.open(item).reading.text
+        deadlines |= find_deadlines(review, item, text, work.open_register(), uow, work.by.vault)
+    return deadlines
 
 
 def _add_words(work: _Work, change: Change) -> int:

@@ -255,13 +255,7 @@ def _decide(paper: _Paper, detect: Detect) -> ResponseReturnValue:
     for state, marks in answers.states.items():
         if seen := {mark.id: mark.state for mark in marks if mark.state is not state}:
             desk.apply_change(
-                document,
-                "decide",
-                marks=seen,
-                state=state,
-                everywhere=False,
-                scope="here",
-                one_by_one=True,
+                document, "decide", marks=seen, state=state, everywhere=False, scope="here"
             )
     if selected:
         _store_selected(desk, selected)

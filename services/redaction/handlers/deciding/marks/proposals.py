@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from services.redaction.domain.dates.birth_dates import forget_answer
-from services.redaction.domain.marks.decisions import places_of, proposed
+from services.redaction.domain.marks.decisions import is_overtaken, places_of, proposed
 from services.redaction.domain.marks.regions import cover_id
 from services.redaction.domain.reading.model import Reading, SpotKind
 from services.redaction.domain.records import (
@@ -66,6 +66,20 @@ def select_reached(
 ) -> list[Proposal]:
     """Those that one person's decision in a document reaches: a Keep stays in that document."""
     return [one for one in marks if state is not ProposalState.REJECTED or one.document == document]
+
+
+def decide_marks(
+    marks: Sequence[Proposal],
+    seen: ProposalState | None,
+    state: ProposalState,
+    person: str,
+    uow: UnitOfWork,
+    clock: Clock,
+) -> tuple[int, list[str]]:
+    """Decide proposals; return how many changed, and those where a colleague's decision stands."""
+    lost = {one.id for one in marks if is_overtaken(one, seen, state, person)}
+    wanted = (one for one in marks if one.id not in lost)
+    return set_state(wanted, state, person, uow, clock), sorted(lost)
 
 
 def add_words(

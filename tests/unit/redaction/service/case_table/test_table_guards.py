@@ -58,7 +58,7 @@ def test_taking_out_ends_a_keep_everywhere_of_an_earlier_release(table, way):
     clock = table.site.clock
     with table.site.units() as uow:  # the rows that such a release stored
         kept = [uow.get(Proposal, mark["id"]) for mark in bench.marks("Edith Crabtree")]
-        proposals.set_state(kept, ProposalState.REJECTED, OFFICER, uow, clock)
+        proposals.decide_marks(kept, None, ProposalState.REJECTED, OFFICER, uow, clock)
         case, value = kept[0].case, kept[0].fingerprint
         uow.add(
             CaseDecision(
