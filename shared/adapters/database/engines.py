@@ -105,7 +105,8 @@ def _sqlite_file(file: URL) -> Engine:
         file,
         hide_parameters=True,
         pool_timeout=BUSY_SECONDS,
-        connect_args={"timeout": BUSY_SECONDS},
+        # A service has far more statements than the 128 that the driver keeps compiled by default.
+        connect_args={"timeout": BUSY_SECONDS, "cached_statements": 2048},
     )
     event.listen(engine, "connect", _prepare_sqlite)
     event.listen(engine, "begin", _begin_sqlite)
