@@ -62,30 +62,41 @@ class _Leaf:
 
 
 def build_xlsx(
-    reading: Reading, replacements: Sequence[Replacement], *, title: str, notes: Sequence[str] = ()
+    reading: Reading,
+    replacements: Sequence[Replacement],
+    *,
+    title: str,
+    notes: Sequence[str] = (),
+    marking: str = "",
 ) -> bytes:
     """A workbook with a sheet about itself and one sheet for each table and its title.
 
-    ``notes`` are further sentences for the first sheet.
+    ``notes`` are further sentences for the first sheet. A ``marking`` is every sheet's last row.
 
     Raises:
         Invalid: ``replacements-invalid``.
     """
     about = [(title,), (_NOTICE,), *((text,) for text in (*remarks(reading), *notes))]
-    sheets = [Sheet("About", about)]
+    foot = [(marking,)] if marking else []
+    sheets = [Sheet("About", [*about, *foot])]
     for number, leaf in enumerate(_leaves(reading, replacements), 1):
         rows = [tuple(fitting(inert(text)) for text in row) for row in leaf.rows]
-        sheets.append(Sheet(f"Sheet {number}", rows, leaf.heading))
+        sheets.append(Sheet(f"Sheet {number}", [*rows, *foot], leaf.heading))
     return write_workbook(sheets)
 
 
-def build_csv(reading: Reading, replacements: Sequence[Replacement]) -> bytes:
+def build_csv(reading: Reading, replacements: Sequence[Replacement], *, marking: str = "") -> bytes:
     """All rows in order as CSV in UTF-8; text outside tables becomes rows of one value.
+
+    A ``marking`` is the last row, so that the headings stay in the first.
 
     Raises:
         Invalid: ``replacements-invalid``.
     """
-    return as_csv(row for leaf in _leaves(reading, replacements) for row in leaf.rows)
+    rows = [row for leaf in _leaves(reading, replacements) for row in leaf.rows]
+    if marking:
+        rows.append((marking,))
+    return as_csv(rows)
 
 
 def as_csv(rows: Iterable[Sequence[str]]) -> bytes:

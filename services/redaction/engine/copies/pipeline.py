@@ -140,7 +140,7 @@ class Wanted:
     margins: RunningMargins = RunningMargins()  # noqa: RUF009 - it is immutable
     """With ``is_chosen``, the running headers and footers that are left out without a mark."""
     marking: str = ""
-    """A word for the foot of every page."""
+    """A word for the foot of every page or sheet."""
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
@@ -191,9 +191,10 @@ def build(
     if wanted.paper and not is_paged(reading, wanted):
         logo = pictures.make_logo(wanted.paper.publisher.logo) if pictures else None
         names = _list_plain(reading, wanted, labeller, made)
+        figures = pictures.make_figures(reading, made, wanted.marking) if pictures else []
         return build_paper(
             reading, made, wanted.paper, names=names, kept=wanted.kept,
-            pictures=Pictures(pictures.make_figures(reading, made), logo) if pictures else None,
+            pictures=Pictures(figures, logo) if pictures else None,
             notes=_notes(wanted), marking=wanted.marking,
         )  # fmt: skip
     evidence = pictures or witness
@@ -206,7 +207,9 @@ def build(
         if gone:
             reading = without_blocks(reading, gone)
         kind = edition_type(reading, wanted)
-        figures = pictures.make_figures(reading, made) if pictures and kind == "pdf" else ()
+        figures = []
+        if pictures and kind == "pdf":
+            figures = pictures.make_figures(reading, made, wanted.marking)
         typeset = partial(
             _typeset, reading, kind, made, wanted.title, _notes(wanted), figures, wanted.marking
         )
@@ -323,9 +326,9 @@ def _typeset(
 ) -> bytes:
     match kind:
         case "xlsx":
-            return build_xlsx(reading, made, title=title, notes=notes)
+            return build_xlsx(reading, made, title=title, notes=notes, marking=marking)
         case "csv":
-            return build_csv(reading, made)
+            return build_csv(reading, made, marking=marking)
     return build_text_edition(
         reading, made, title=title, notes=notes, figures=figures, marking=marking
     )

@@ -21,6 +21,7 @@ _DOTS_TO_A_POINT = 300 / 72
 _MOST_DOTS = 60_000_000  # of all the pictures in one copy
 _ROOM = (470, 600)  # points that a picture takes at most, where its size is not known
 _LOGO, _LOGO_ROOM = 0, (200, 60)  # parts count from 1
+_MARKING_STRIP = 1 / 14  # of a picture's width
 _QUALITY = 85  # the verifier codes each picture again, with the same
 
 
@@ -68,13 +69,21 @@ class ProvedPictures:
         self._file.write(copy)
         self._file.flush()
 
-    def make_figures(self, reading: Reading, replaced: Sequence[Replacement]) -> list[Figure]:
+    def make_figures(
+        self, reading: Reading, replaced: Sequence[Replacement], marking: str
+    ) -> list[Figure]:
         """The first page of each copy that has a place, about as large as the source shows it.
 
         A copy that is withheld whole has no picture, and gives no figure.
         """
         places = {k: v for k, v in find_places(reading, replaced).items() if k in self._copies}
-        sizes = {part: (wide, high) for part, wide, high in reading.picture_sizes if wide and high}
+        # The strip with the marking gets room of its own, or a flat picture would shrink to fit.
+        strip = _MARKING_STRIP if marking else 0
+        sizes = {
+            part: (wide, high + round(strip * wide))
+            for part, wide, high in reading.picture_sizes
+            if wide and high
+        }
         figures = []
         for part, notes in places.items():
             at, length = self._copies[part]

@@ -50,11 +50,10 @@ def add_paper(
 ) -> pipeline.Wanted:
     """The same edition, with its ``marking`` and ``paper`` if it is the partnership's writing.
 
+    A file that came with a paper, or inside it, gets only the marking.
     The name and logo are left off if the name has words that this recipient may not read: a secret
     of the case, something taken out of this copy, or what ``is_clean`` refuses.
     """
-    if item.path != "0":
-        return wanted
     is_prose = reading.file_type in _PROSE and len(reading.text) <= LONGEST_PAPER
     with units() as uow:
         if (opening := _find_opening(item.document, uow)) is None:
@@ -62,7 +61,7 @@ def add_paper(
         if wanted.audience.kind is not AudienceKind.PUBLIC:
             # It may have real names, and would otherwise look like the published report.
             wanted = replace(wanted, marking=CONFIDENTIAL)
-        if not is_prose or pipeline.is_paged(reading, wanted):
+        if item.path != "0" or not is_prose or pipeline.is_paged(reading, wanted):
             return wanted
         review, record = uow.get(Review, item.document), uow.get(CaseRegister, item.case)
         named = titles_of([review.id], uow)[review.id]
