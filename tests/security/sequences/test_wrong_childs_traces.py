@@ -81,6 +81,27 @@ def test_the_name_comes_back_with_a_file_that_is_released(case):
     assert NAME in case.read("email", "reviewer")
 
 
+def test_two_names_that_are_left_out_need_not_be_redacted_alike(case):
+    """A word was redacted in one and kept in the other. It can be read in neither email."""
+    for name in ("first", "second"):
+        attached = {f"Edith Crabtree {name}.txt": WRONG}
+        case.upload(name, files.eml("See this.", attachments=attached), kind="eml")
+    case.decide("second", "Edith Crabtree", "rejected", scope="here")
+    case.decide("first", "Edith Crabtree", "accepted", scope="here")
+    for name in ("first", "second"):
+        case.submit(name)
+    assert case.ask_about("first", "officer", "GET", "/differences")["differences"]
+
+    _decide(case, WRONG, "closed")
+
+    for name in ("first", "second"):
+        case.approve(name, "reviewer")
+        copy = case.read(name, "reviewer")
+        assert "See this" in copy
+        assert "Crabtree" not in copy
+    assert not case.ask_about("first", "officer", "GET", "/differences")["differences"]
+
+
 # --- another scan ---------------------------------------------------------------------------------
 def _list_reasons(case, name):
     return [item["reason"] for item in case.ask_about(name, "officer", "GET")["items"]]

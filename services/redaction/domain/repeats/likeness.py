@@ -184,6 +184,8 @@ class Compared:
 
     text: str
     proposals: Sequence[Proposal]
+    left_out: tuple[tuple[int, int], ...] = ()
+    """The places that no copy shows, whatever is decided in them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -279,9 +281,8 @@ class _Searched:
 
     def __init__(self, file: Compared) -> None:
         text = file.text
-        self._hidden = Covered(
-            (p.start, p.end) for p in file.proposals if p.state is ProposalState.ACCEPTED
-        )
+        taken_out = [(p.start, p.end) for p in file.proposals if p.state is ProposalState.ACCEPTED]
+        self._hidden = Covered([*taken_out, *file.left_out])
         self._offsets: list[int] = []
         for found in _UNTIL_SPARE_SPACE.finditer(text):
             self._offsets += range(*found.span(1))

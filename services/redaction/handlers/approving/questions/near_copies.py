@@ -3,12 +3,15 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from services.redaction.domain.closed_items import ClosedItem
 from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.reading.pagination import Pagination
 from services.redaction.domain.records import Item, ItemPrint, Proposal, Review
 from services.redaction.domain.repeats.likeness import NEAR, Compared, Sample
 from services.redaction.handlers.documents.by_document import derive_from_documents
+from services.redaction.handlers.documents.reviews import current_items
+from services.redaction.handlers.documents.wrong_child import find_twin_names
 from shared.ports.unit_of_work import UnitOfWork
 
 
@@ -21,6 +24,8 @@ class CaseFile:
     proposals: tuple[Proposal, ...]
     pages: frozenset[int] | None = None
     """The only pages to compare, where it shares no more than these with another file."""
+    parts: tuple[Item, ...] = ()
+    """In a pair of near copies, the files of its document if any is a wrong child's."""
 
 
 def find_near_copies(
@@ -39,7 +44,20 @@ def find_near_copies(
                 here = frozenset(copy.page for copy in copies)
                 there = frozenset(page for copy in copies for page in copy.source_pages)
                 pairs.append((replace(one, pages=here), replace(other, pages=there)))
-    return pairs
+    return _add_parts(pairs, review.case, uow)
+
+
+def _add_parts(
+    pairs: Sequence[tuple[CaseFile, CaseFile]], case: str, uow: UnitOfWork
+) -> list[tuple[CaseFile, CaseFile]]:
+    with_twins = uow.tally(ClosedItem, ("document",), case=case) if pairs else ()
+
+    def add(file: CaseFile) -> CaseFile:
+        if (file.review.id,) not in with_twins:
+            return file
+        return replace(file, parts=tuple(current_items(file.review, uow)))
+
+    return [(add(own_file), add(near_copy)) for own_file, near_copy in pairs]
 
 
 def _load_prints(case: str, uow: UnitOfWork) -> Mapping[str, Sample]:
@@ -74,10 +92,12 @@ def _alike(one: str, two: str, prints: Mapping[str, Sample]) -> bool:
 
 def make_compared(file: CaseFile, reading: Reading) -> Compared:
     """A file's text and marks, with blanks in place of the pages that are not compared."""
+    # No copy has the name of a wrong child's attachment, so nobody can fill in a gap from it.
+    left_out = tuple(find_twin_names(file.item, file.parts, lambda _: reading))
     if file.pages is None:
-        return Compared(reading.text, file.proposals)
+        return Compared(reading.text, file.proposals, left_out)
     letters = [" "] * len(reading.text)
     for page in Pagination(reading).pages:
         if page.number in file.pages:
             letters[page.start : page.end] = reading.text[page.start : page.end]
-    return Compared("".join(letters), file.proposals)
+    return Compared("".join(letters), file.proposals, left_out)
