@@ -39,6 +39,8 @@ class ContentsEntry:
     """How many of its document's files come before its own. Up to release 0.6.0 it is 0."""
     answers_request: bool = False
     """Whether it answers a subject access request, so that its reader has a right to a copy."""
+    file_number: int | None = None
+    """Its number in citations, which is the same for every recipient. None up to release 0.7.0."""
 
 
 def seal_title(

@@ -264,6 +264,7 @@ class EditionFact:
     typeset: bool | None = None
     files_before: int | None = None
     answers_request: bool | None = None
+    file_number: int | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -143,6 +143,7 @@ def on_edition_proved(
         typeset=copied.entry.typeset,
         files_before=copied.entry.files_before,
         answers_request=copied.entry.answers_request,
+        file_number=copied.entry.file_number,
     )
     if known:
         uow.save(fact)

@@ -6,6 +6,7 @@ import pytest
 
 from tests.builders import files
 from tests.builders.letters import LETTER, SAME_FORM, SCANNED_AGAIN
+from tests.plain_words import said
 from tests.security.sequences.case import CHILD_NAME
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import give
@@ -100,6 +101,31 @@ def test_two_names_that_are_left_out_need_not_be_redacted_alike(case):
         assert "See this" in copy
         assert "Crabtree" not in copy
     assert not case.ask_about("first", "officer", "GET", "/differences")["differences"]
+
+
+@pytest.mark.parametrize(("kind", "number"), [("eml", 3), ("zip", 2)])
+def test_a_file_keeps_its_number_when_the_one_before_it_closes(case, kind, number):
+    """For the reviewer, who has cited it already, and for a relative who gets it afterwards."""
+    attached = {"a.txt": WRONG, "b.txt": b"Swimming is on the rota."}
+    sent = (
+        files.eml("See these.", attachments=attached) if kind == "eml" else files.zip_of(attached)
+    )
+    case.upload("sent", sent, kind=kind)
+    case.share("sent", "reviewer")
+
+    _decide(case, WRONG, "closed")
+    case.approve("sent", "father")
+
+    citation = f"H-01, file {number}, page 1 of the copy"
+    for whom in ("reviewer", "father"):
+        [release] = case.ask_storage(whom, "GET", "/releases").json
+        last = release["items"][-1]["id"]
+        reader, bundle = case.make_id(whom), f"/bundles/{release['id']}"
+        found = case.exchange.visit("storage", reader, f"{bundle}/search?words={citation}")
+        assert f"/read/{last}" in (found.location or "")
+        if whom == "reviewer":
+            page = case.exchange.visit("storage", reader, f"{bundle}/read/{last}")
+            assert citation in said(page.text)
 
 
 # --- another scan ---------------------------------------------------------------------------------

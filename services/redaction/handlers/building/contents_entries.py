@@ -61,7 +61,13 @@ def make_entry(
     is_empty = is_for_relative and wanted.is_chosen and is_everything(wanted.withheld)
     is_typeset = not pipeline.is_paged(reading, wanted)
     earlier = list(takewhile(lambda item: item.id != edition.item, sort_files(items)))
-    return title, typed, ContentsEntry(order, shown, is_typeset, is_empty, len(earlier), is_answer)
+    # A file that is closed or held back counts too, so that the others' numbers never depend on it.
+    # Only the ZIP that they all came in has no number.
+    numbered = [item for item in earlier if item.path != "0" or item.state != "container"]
+    entry = ContentsEntry(
+        order, shown, is_typeset, is_empty, len(earlier), is_answer, len(numbered) + 1
+    )
+    return title, typed, entry
 
 
 def choose_draft_title(

@@ -74,6 +74,8 @@ class ReleaseView:
     """Gives, by label, the roles that its audience may read; None while they are being checked."""
     answers: frozenset[str] = frozenset()
     """The editions that answer a subject access request, if it is without ``downloads``."""
+    file_numbers: Mapping[str, int] = field(default_factory=dict)
+    """By item, its number among its document's files."""
 
     def may_download(self, item: ReleaseItem) -> bool:
         """Return whether downloads are allowed, or the recipient has a right to keep this file."""
@@ -150,8 +152,7 @@ class ReleaseView:
 
     def name_file(self, item: ReleaseItem) -> str:
         """``H-03``; ``H-03, file 2`` for a later file of the same document."""
-        files = [one.id for one in self.items if one.document == item.document]
-        which = files.index(item.id) + 1 if self._title(item).reference else 1
+        which = self.file_numbers[item.id] if self._title(item).reference else 1
         return f"{self.reference_of(item)}{f', file {which}' if which > 1 else ''}"
 
     def citation(self, item: ReleaseItem, page: int, at: int | None = None, until: int = 0) -> str:
@@ -178,9 +179,9 @@ class ReleaseView:
         if not title.reference:
             return f"Document {item.number}"
         name = add_reference(describe(title.purpose), title.reference, title.purpose)
-        files = [one.id for one in self.items if one.document == item.document]
-        which = f", file {files.index(item.id) + 1} of {len(files)}" if len(files) > 1 else ""
-        return name + which
+        files = [file for file in self.items if file.document == item.document]
+        last = max(self.file_numbers[file.id] for file in files)
+        return f"{name}, file {self.file_numbers[item.id]} of {last}" if last > 1 else name
 
     def _title(self, item: ReleaseItem) -> DocumentTitle:
         return self.titles.get(item.document) or DocumentTitle(item.document, item.case)
@@ -284,11 +285,13 @@ def _view(release: Release, uow: UnitOfWork, now: datetime, only: Only = None) -
     is_open = is_readable(release, now) and not is_held
     awaits_conversion = is_open and has_conversion_failed(release.case, uow)
     case = uow.find(CaseFact, id=release.case)
+    facts = {fact.id: fact for fact in uow.find(EditionFact, id=[item.edition for item in items])}
+    in_order, file_numbers = _number_files(items, facts)
     return ReleaseView(
         release,
         case[0].reference if case else release.case,
         is_open and not awaits_conversion,
-        _put_files_in_order(items, uow),
+        in_order,
         destroyed=not uow.count(CaseKey, id=release.case, state=KeyState.ACTIVE),
         titles=titles_of({item.document for item in items}, uow),
         downloads=downloads,
@@ -297,6 +300,7 @@ def _view(release: Release, uow: UnitOfWork, now: datetime, only: Only = None) -
         awaits_conversion=awaits_conversion,
         paused_items=tuple(paused_items),
         answers=answers,
+        file_numbers=file_numbers,
     )
 
 
@@ -323,20 +327,26 @@ def _set_aside_stopped(
     return readable, [item for item in live if item.document in paused_documents]
 
 
-def _put_files_in_order(items: list[ReleaseItem], uow: UnitOfWork) -> tuple[ReleaseItem, ...]:
-    """Return the items with each document's files in their own order, in the same places.
+def _number_files(
+    items: list[ReleaseItem], facts: Mapping[str, EditionFact]
+) -> tuple[tuple[ReleaseItem, ...], dict[str, int]]:
+    """Return the items with each document's files in their own order, and the number of each.
 
-    Items are numbered as their copies become ready, and an attachment's can be ready before its
+    Items join a release as their copies become ready, and an attachment's can be ready before its
     email's. Copies that were made up to release 0.6.0 keep that order, so their citations hold.
     """
     by_document = defaultdict[str, list[ReleaseItem]](list)
     for item in items:
         by_document[item.document].append(item)
-    editions = [item.edition for item in items if len(by_document[item.document]) > 1]
-    if not editions:
-        return tuple(items)
 
-    places = {fact.id: fact.files_before or 0 for fact in uow.find(EditionFact, id=editions)}
+    places = {fact.id: fact.files_before or 0 for fact in facts.values()}
+    stored = {fact.id: fact.file_number for fact in facts.values() if fact.file_number}
+    numbers = {}
     for files in by_document.values():
         files.sort(key=lambda item: places.get(item.edition, 0))
-    return tuple(by_document[item.document].pop(0) for item in items)
+        # Copies up to release 0.7.0 are cited by their place among those that the reader has. While
+        # one is left, so are the document's newer copies, or two files could get one number.
+        are_numbered = all(item.edition in stored for item in files)
+        for place, item in enumerate(files, start=1):
+            numbers[item.id] = stored[item.edition] if are_numbered else place
+    return tuple(by_document[item.document].pop(0) for item in items), numbers

@@ -148,9 +148,9 @@ class Reader:
         plain = _RANGE.sub(r"page \1", words.removesuffix(OF_THE_COPY))
         reference, file, page = citation_in(plain) or ("", 0, 0)
         files = [one for one in view.items if view.reference_of(one).lower() == reference]
-        if not 1 <= file <= len(files):
+        item = next((one for one in files if view.file_numbers[one.id] == file), None)
+        if item is None:
             return None
-        item = files[file - 1]
         if page > 1 and not words.endswith(OF_THE_COPY):
             if self.desk.shows(view.release, item):
                 self.page_count(view, item)  # so that its marks are read

@@ -144,6 +144,20 @@ def test_a_document_s_files_are_in_their_own_order_whichever_copy_was_ready_firs
     assert "P-03, file 2, page 1 of the copy" in page
 
 
+def test_an_older_copy_keeps_its_number_beside_a_new_one(site: Site):
+    """The first attachment was closed, and the second made again. No two files share a number."""
+    share(site.room, "P-03", "older", ContentsEntry(ATTACHED, 0, files_before=3))
+    share(site.room, "P-03", "email", ContentsEntry("2025-01", 0, file_number=1))
+    share(site.room, "P-03", "newer", ContentsEntry(ATTACHED, 0, files_before=2, file_number=3))
+
+    reviewer = Recipient(site, "per-reviewer")
+    items = reviewer.api("/contents").json["items"]
+
+    for number, item in enumerate(items[1:3], start=2):
+        page = said(reviewer.browser.get(f"{reviewer.bundle}/read/{item['id']}").text)
+        assert f"P-03, file {number}, page 1 of the copy" in page
+
+
 def test_the_key_has_the_roles_and_places_of_the_labels_in_ones_own_copies(site: Site):
     """On the page, by the API and in the download. Person 1 is not Person 10."""
     room = site.room

@@ -105,7 +105,7 @@ def test_each_recipient_reads_the_title_and_is_sorted_as_their_copy_has_it(site:
     site.approve("doc-1", "REVIEWER", "PANEL", MOTHER)
     site.work()
     assert [list_entries(site, one) for one in ("REVIEWER", "PANEL", MOTHER)] == [
-        [(f"P-01 Strategy meeting about [Child A], {day}", ContentsEntry(order, 2, typeset=True))]
+        [(f"P-01 Strategy meeting about [Child A], {day}", ContentsEntry(order, 2, typeset=True, file_number=1))]
         for day, order in (
             ("14 March 2025", "2025-03-14"), ("Day 0 - 14", "day 099986"), ("14 March 2025", "2025-03-14")
         )
@@ -146,7 +146,8 @@ def test_a_typed_title_takes_its_place_and_its_month_decides_the_order(site: Sit
     titles = {site.items("doc-1")[0].id: "Minutes, April 2025"}
     site.do(file_titles.save_titles, "doc-1", 1, titles, person=OFFICER, vault=site.vault)
     site.through("doc-1")
-    assert list_entries(site) == [("P-01 Minutes, April 2025", ContentsEntry("2025-04", 0, True))]  # noqa: FBT003
+    entry = ContentsEntry("2025-04", 0, typeset=True, file_number=1)
+    assert list_entries(site) == [("P-01 Minutes, April 2025", entry)]
 
 
 @pytest.mark.parametrize(
