@@ -110,6 +110,9 @@ def _convert_case(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
     # 4. Decisions of 0.4.0 and earlier become today's, and may close copies.
     outdated_copies.check_older_case(case, units, vault)
 
+    # 5. What releases up to 0.6.0 printed, and no decision or search would find.
+    commit(relatives_copies.close_copies_with_comments)
+
     commit(_finish)
 
 

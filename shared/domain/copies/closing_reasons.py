@@ -13,6 +13,7 @@ class ClosingReason(StrEnum):
     PASSAGE_WITHHELD = "passage-withheld"
     PASSAGE_LEFT_OUT = "passage-left-out"
     PASSAGE_UNASKED = "passage-unasked"
+    COMMENTS_SHOWN = "comments-shown"
     PASSAGE_LIFTED = "passage-lifted"
     REGISTER_CHANGED = "register-changed"
     MORE_TAKEN_OUT = "more-taken-out"
@@ -31,6 +32,7 @@ IN_WORDS: dict[str, str] = {
     ClosingReason.PASSAGE_WITHHELD: "a passage of the document is now withheld from this recipient",
     ClosingReason.PASSAGE_LEFT_OUT: "the copy shows a passage that is now left out for a relative",
     ClosingReason.PASSAGE_UNASKED: "the copy shows a passage that nobody was asked about",
+    ClosingReason.COMMENTS_SHOWN: "an earlier version of Lockgate printed the PDF's comments in it",
     ClosingReason.PASSAGE_LIFTED: "an officer wants this recipient to read a withheld passage",
     ClosingReason.REGISTER_CHANGED: "the register changed",
     ClosingReason.MORE_TAKEN_OUT: "the copy shows something that is now redacted",

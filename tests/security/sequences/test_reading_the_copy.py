@@ -15,6 +15,8 @@ from services.redaction.engine.copies import pipeline
 from services.redaction.handlers.documents.reviews import edition_context
 from shared.ports.vault import Actor
 from tests.builders import files, marked_files
+from tests.builders.redaction import room
+from tests.builders.redaction.older_cases import CONVERT, mark_as_older
 from tests.security.canary.pictures import draw_bars, save_picture
 from tests.security.sequences import exchange as services
 from tests.security.sequences import papers
@@ -77,6 +79,42 @@ def test_a_requester_gets_a_reports_sticky_note_and_she_is_shown_it(case):
     assert "chip shop" in reader.copy
     reader.approve("father")
     assert "chip shop" in case.read(REPORT)
+
+
+def test_an_upgrade_closes_a_relatives_report_that_shows_its_sticky_note(case, monkeypatch):
+    """Only that copy closes, and a new approval replaces it."""
+    noted = add_sticky_note(write_pages(KETTLE), ASIDE)
+    hand_in(case, REPORT, noted)
+    hand_in(case, "paper-plain", write_pages(FENCE))
+    with monkeypatch.context() as old:
+        # As release 0.6.0 built and certified them.
+        real_build, real_report = pipeline.build_page_edition, room.Report
+        old.setattr(
+            pipeline,
+            "build_page_edition",
+            lambda *given, **named: real_build(*given, **named | {"has_comments": True}),
+        )
+        old.setattr(room, "Report", lambda _, *rest: real_report("lockgate-proof/9", *rest))
+        for whom in ("father", "public"):
+            case.approve(REPORT, whom)
+        case.approve("paper-plain", "father")
+    case.approve(REPORT, "mother")
+    assert "chip shop" in case.read(REPORT)
+    with case.exchange.units() as uow:
+        mark_as_older(case.id, uow)
+        uow.commit()
+
+    case.exchange.tick(CONVERT)
+    case.settle()
+
+    assert case.read(REPORT) == ""
+    assert case.exchange.said["copies.closed"].body == {"copies": 1}
+    assert FENCE in case.read("paper-plain")
+    assert KETTLE in case.read(REPORT, "mother")
+    assert KETTLE in case.read_copy(REPORT, "public")
+    case.approve(REPORT, "father")
+    assert KETTLE in case.read(REPORT)
+    assert "chip shop" not in case.read(REPORT)
 
 
 def test_the_preview_has_the_pages_that_lockgate_adds(case):

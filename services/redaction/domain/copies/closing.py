@@ -85,7 +85,7 @@ class LiveCopy:
     lifted: Sequence[WithheldRange] = ()
     """The withheld passages that an officer wants this recipient to read after all."""
     failed_check: ClosingReason | None = None
-    """What a worker found in its typed title or, once its source is destroyed, in its own text."""
+    """What a slow check found, as in its typed title or, without a source, in its own text."""
     cannot_be_built: bool = False
     """Whether it is not built yet, and the decisions that it was approved with have changed."""
     twins: frozenset[str] = frozenset()

@@ -192,7 +192,7 @@ def close_surviving_copies(
     """
     if failed := _check_copies(items, rules, read, units, vault):
         uow = units()
-        commit_with_retry(partial(_close_failed, rules.case, failed, uow, vault), uow)
+        commit_with_retry(partial(close_failed, rules.case, failed, uow, vault), uow)
 
 
 def try_surviving_copies(dry: DryRun, read: ReadFile) -> None:
@@ -202,7 +202,7 @@ def try_surviving_copies(dry: DryRun, read: ReadFile) -> None:
     units = join_transaction(dry.uow)
     rules = CaseRules(dry.case, units, dry.vault)
     if failed := _check_copies(_list_sources(dry.case, dry.uow), rules, read, units, dry.vault):
-        _close_failed(dry.case, failed, dry.uow, dry.vault)
+        close_failed(dry.case, failed, dry.uow, dry.vault)
 
 
 def _check_copies(
@@ -235,9 +235,10 @@ def _check_copies(
     return failed
 
 
-def _close_failed(
+def close_failed(
     case: str, failed: Mapping[str, ClosingReason], uow: UnitOfWork, vault: Vault
 ) -> None:
+    """Close the editions that failed a slow check, each for its reason, and tell the manager."""
     closings = Closings(case, uow)
     documents = note_failed_checks(failed, uow)
     compare_copies(case, documents, uow, vault)
