@@ -6,6 +6,7 @@ import pytest
 
 from tests.builders import files
 from tests.builders.letters import LETTER, SAME_FORM, SCANNED_AGAIN
+from tests.plain_words import said
 from tests.security.sequences.case import CHILD_NAME
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import give
@@ -79,6 +80,52 @@ def test_the_name_comes_back_with_a_file_that_is_released(case):
     case.approve("email", "reviewer")
 
     assert NAME in case.read("email", "reviewer")
+
+
+def test_two_names_that_are_left_out_need_not_be_redacted_alike(case):
+    """A word was redacted in one and kept in the other. It can be read in neither email."""
+    for name in ("first", "second"):
+        attached = {f"Edith Crabtree {name}.txt": WRONG}
+        case.upload(name, files.eml("See this.", attachments=attached), kind="eml")
+    case.decide("second", "Edith Crabtree", "rejected", scope="here")
+    case.decide("first", "Edith Crabtree", "accepted", scope="here")
+    for name in ("first", "second"):
+        case.submit(name)
+    assert case.ask_about("first", "officer", "GET", "/differences")["differences"]
+
+    _decide(case, WRONG, "closed")
+
+    for name in ("first", "second"):
+        case.approve(name, "reviewer")
+        copy = case.read(name, "reviewer")
+        assert "See this" in copy
+        assert "Crabtree" not in copy
+    assert not case.ask_about("first", "officer", "GET", "/differences")["differences"]
+
+
+@pytest.mark.parametrize(("kind", "number"), [("eml", 3), ("zip", 2)])
+def test_a_file_keeps_its_number_when_the_one_before_it_closes(case, kind, number):
+    """For the reviewer, who has cited it already, and for a relative who gets it afterwards."""
+    attached = {"a.txt": WRONG, "b.txt": b"Swimming is on the rota."}
+    sent = (
+        files.eml("See these.", attachments=attached) if kind == "eml" else files.zip_of(attached)
+    )
+    case.upload("sent", sent, kind=kind)
+    case.share("sent", "reviewer")
+
+    _decide(case, WRONG, "closed")
+    case.approve("sent", "father")
+
+    citation = f"H-01, file {number}, page 1 of the copy"
+    for whom in ("reviewer", "father"):
+        [release] = case.ask_storage(whom, "GET", "/releases").json
+        last = release["items"][-1]["id"]
+        reader, bundle = case.make_id(whom), f"/bundles/{release['id']}"
+        found = case.exchange.visit("storage", reader, f"{bundle}/search?words={citation}")
+        assert f"/read/{last}" in (found.location or "")
+        if whom == "reviewer":
+            page = case.exchange.visit("storage", reader, f"{bundle}/read/{last}")
+            assert citation in said(page.text)
 
 
 # --- another scan ---------------------------------------------------------------------------------
