@@ -105,7 +105,7 @@ def test_two_names_that_are_left_out_need_not_be_redacted_alike(case):
 
 @pytest.mark.parametrize(("kind", "number"), [("eml", 3), ("zip", 2)])
 def test_a_file_keeps_its_number_when_the_one_before_it_closes(case, kind, number):
-    """For the reviewer, who has cited it already, and for a relative who gets it afterwards."""
+    """The reviewer has cited it already. A gap would tell a relative of a file that he lacks."""
     attached = {"a.txt": WRONG, "b.txt": b"Swimming is on the rota."}
     sent = (
         files.eml("See these.", attachments=attached) if kind == "eml" else files.zip_of(attached)
@@ -116,8 +116,8 @@ def test_a_file_keeps_its_number_when_the_one_before_it_closes(case, kind, numbe
     _decide(case, WRONG, "closed")
     case.approve("sent", "father")
 
-    citation = f"H-01, file {number}, page 1 of the copy"
-    for whom in ("reviewer", "father"):
+    for whom, own_number in (("reviewer", number), ("father", number - 1)):
+        citation = f"H-01, file {own_number}, page 1 of the copy"
         [release] = case.ask_storage(whom, "GET", "/releases").json
         last = release["items"][-1]["id"]
         reader, bundle = case.make_id(whom), f"/bundles/{release['id']}"

@@ -286,7 +286,7 @@ def _view(release: Release, uow: UnitOfWork, now: datetime, only: Only = None) -
     awaits_conversion = is_open and has_conversion_failed(release.case, uow)
     case = uow.find(CaseFact, id=release.case)
     facts = {fact.id: fact for fact in uow.find(EditionFact, id=[item.edition for item in items])}
-    in_order, file_numbers = _number_files(items, facts)
+    in_order, file_numbers = _number_files(items, facts, release.audience)
     return ReleaseView(
         release,
         case[0].reference if case else release.case,
@@ -328,7 +328,7 @@ def _set_aside_stopped(
 
 
 def _number_files(
-    items: list[ReleaseItem], facts: Mapping[str, EditionFact]
+    items: list[ReleaseItem], facts: Mapping[str, EditionFact], audience: str
 ) -> tuple[tuple[ReleaseItem, ...], dict[str, int]]:
     """Return the items with each document's files in their own order, and the number of each.
 
@@ -341,6 +341,8 @@ def _number_files(
 
     places = {fact.id: fact.files_before or 0 for fact in facts.values()}
     stored = {fact.id: fact.file_number for fact in facts.values() if fact.file_number}
+    if audience.startswith(AudienceKind.FAMILY):
+        stored = {}  # A gap would tell a relative that there is a file which he does not get.
     numbers = {}
     for files in by_document.values():
         files.sort(key=lambda item: places.get(item.edition, 0))
