@@ -351,6 +351,7 @@ def test_no_name_is_offered_after_the_sources_are_destroyed(given):
     assert list_people(open_list(given, "manager").text) == {}
 
 
+@pytest.mark.long
 def test_drawn_sequences_show_only_the_names_that_the_model_allows(exchange):
     """And the reviewer did read names in her key."""
     counts: Counter[str] = Counter()

@@ -101,7 +101,8 @@ def test_a_known_sequence_takes_effect_and_leaks_nothing(exchange, name):
     assert outcome.steps[-1] == steps[-1]
 
 
-@pytest.mark.parametrize("seeds", [range(6), pytest.param(range(6, 40), marks=pytest.mark.long)])
+@pytest.mark.long
+@pytest.mark.parametrize("seeds", [range(6), range(6, 40)])
 def test_drawn_sequences_open_no_twin(exchange, seeds):
     """And twins were shared, closed and decided in them."""
     counts: Counter[str] = Counter()
