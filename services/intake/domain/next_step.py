@@ -83,6 +83,8 @@ class CaseNow:
     over: str = ""
     unapproved: tuple[str, ...] = ()
     questioned: tuple[OpenQuestion, ...] = ()
+    has_unsent_pack: bool = False
+    """Whether the newest signed pack has not left, although an earlier one may have."""
     words_block_pack: bool = False
     """Whether a signed pack has not left, and its own text now shows something that is hidden."""
     messages: int = 0
@@ -371,6 +373,7 @@ def _first(name: str, place: Place, *rows: tuple[object, Status, str]) -> Task:
 
 _ANEW = {DecisionState.OPEN: "Edit the decision", DecisionState.COMPLETE: "Write a new decision"}
 _UNACKNOWLEDGED = "The pack is sent: record the acknowledgement when it comes"
+_NEW_PACK = "Waiting for the Panel's receipt of the new pack"
 _CHASE_PANEL = "The Panel has not acknowledged the pack: ask whether it arrived"
 _ONLY_PRACTICE = "The Panel does not have the pack: it went only to the practice receiver"
 _ACKNOWLEDGEMENT_DAYS = 2
@@ -458,10 +461,11 @@ def _afterwards(now: CaseNow) -> Iterator[Task]:
         (paused, Status.URGENT, f"The pack waits for a second reader's answer about {paused}"),
         (now.unapproved, Status.URGENT, f"{held} for the Panel"),
         (
-            complete and now.parked and not sent,
+            complete and now.parked and (now.has_unsent_pack or not sent),
             Status.URGENT,
             "Check the correspondence that could not be sent",
         ),
+        (sent and now.has_unsent_pack, Status.WAITING, _NEW_PACK),
         (unheard and now.days_since_pack >= _ACKNOWLEDGEMENT_DAYS, Status.URGENT, _CHASE_PANEL),
         (unheard, Status.WAITING, _UNACKNOWLEDGED),
         (sent, Status.DONE, ""),

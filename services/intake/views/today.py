@@ -212,7 +212,7 @@ def _list_open_questions(now: CaseNow, at: Recording, roles: set[Role]) -> Itera
     if redacts and now.unapproved and not now.over:
         words = f"The Panel's pack waits for {', '.join(now.unapproved)} to be approved"
         yield Duty(words, f"/redaction/cases/{at.case}/board", Status.URGENT)
-    for question in now.questioned:
+    for question in sorted(now.questioned, key=lambda question: not question.holds_pack):
         document, quotes_from = f"/redaction/documents/{question.document}", ""
         if question.holds_pack:
             if not redacts:
@@ -225,9 +225,11 @@ def _list_open_questions(now: CaseNow, at: Recording, roles: set[Role]) -> Itera
         else:
             continue
         address = f"/redaction/cases/{at.case}/board"
-        if redacts:
+        if Role.REDACTION_APPROVER in roles:
             query = urlencode({"audience": question.audience})
             address = f"{document}/release?{query}"
+        elif redacts:
+            address = document  # An officer cannot answer, but there she can redact the words.
         yield Duty(words, address, Status.URGENT, quotes_from=quotes_from)
 
 

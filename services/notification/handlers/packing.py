@@ -43,7 +43,15 @@ from shared.ports.clock import Clock
 from shared.ports.panel import PanelGateway
 from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.ports.vault import COPY_WITHDRAWN, Actor, LogEntry, ObjectContext, SealedObject, Vault
+from shared.ports.vault import (
+    COPY_UNSEARCHED,
+    COPY_WITHDRAWN,
+    Actor,
+    LogEntry,
+    ObjectContext,
+    SealedObject,
+    Vault,
+)
 
 PANEL = "PANEL"
 _PACKER = Actor("notification", "assemble-pack")
@@ -398,13 +406,30 @@ def open_pack(pack: Pack, units: UnitOfWorkFactory, vault: Vault, actor: Actor) 
 
     Raises Unavailable ``pack-annexes-changed`` if one may not.
     """
+    _check_annexes(pack, units, vault)
+    return vault.open(pack.object, pack_context(pack), actor)
+
+
+def is_kept_back(pack: Pack, units: UnitOfWorkFactory, vault: Vault) -> bool:
+    """Return whether a sealed pack cannot leave now, because an annex is paused or has closed."""
+    if pack.state is not PackState.READY:
+        return False
+    try:
+        _check_annexes(pack, units, vault)
+    except (Conflict, Unavailable) as error:
+        if error.code not in {COPY_UNSEARCHED, "pack-annexes-changed"}:
+            raise
+        return True
+    return False
+
+
+def _check_annexes(pack: Pack, units: UnitOfWorkFactory, vault: Vault) -> None:
     with units() as uow:
         ready = _ready(pack, uow)
     if ready is None or not is_made_from(pack, ready):
         raise _annex_changed()
     for annex in ready:
         _open_part(vault, _CHECKER, annex.edition.object, edition_context(annex.edition))
-    return vault.open(pack.object, pack_context(pack), actor)
 
 
 def _open_part(vault: Vault, actor: Actor, name: str, place: ObjectContext) -> Source:

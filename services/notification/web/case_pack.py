@@ -36,9 +36,9 @@ from services.notification.pack.pack_parts import (
 )
 from services.notification.pack.pack_pdf import pack_pdf
 from services.notification.web.desk import Desk
-from shared.domain.errors import Conflict, Invalid, Refused
+from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
-from shared.ports.vault import COPY_WITHDRAWN, Actor, LogEntry
+from shared.ports.vault import Actor, LogEntry
 from shared.records.restore_holds import PAUSED, HoldKind, find_held
 from shared.web.access.guard import identity
 
@@ -122,16 +122,9 @@ class PackDesk:
 
     def is_paused(self, found: CasePack) -> bool:
         """Return whether the vault keeps back an annex of a pack that is ready to leave."""
-        if found.pack.state is not PackState.READY or found.obstacle:
+        if found.obstacle or found.awaited:
             return False
-        try:
-            self._require_may_leave([annex.edition for annex in found.annexes])
-        except (Conflict, Refused) as refusal:
-            # This service hears of a withdrawal a moment later, and then puts the pack right.
-            if refusal.code not in {"copy-unsearched", COPY_WITHDRAWN}:
-                raise
-            return True
-        return False
+        return packing.is_kept_back(found.pack, self.desk.units, self.desk.vault)
 
     def file(self, case: str, number: int) -> File:
         """The one PDF (0) or a document (from 1). Raises as ``download``, or ``file-missing``."""

@@ -3,6 +3,7 @@
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
+from services.notification.handlers.packing import is_kept_back
 from services.notification.web import correspondence, notice_files, pack_pages
 from services.notification.web.case_pack import PackDesk
 from services.notification.web.desk import Desk
@@ -40,7 +41,11 @@ def _pack_pages(pages: Blueprint, desk: Desk, mailbox: str) -> None:
     @pages.get("/packs")
     @guarded(Action.PACK_COLLECT)
     def packs() -> str:
-        return render_template("deliveries/packs.html", packs=desk.packs(), mailbox=mailbox)
+        every = desk.packs()
+        kept_back = {pack.id for pack in every if is_kept_back(pack, desk.units, desk.vault)}
+        return render_template(
+            "deliveries/packs.html", packs=every, kept_back=kept_back, mailbox=mailbox
+        )
 
     @pages.get("/packs/<pack>/package")
     @guarded(Action.PACK_COLLECT, lambda args: desk.pack_target(args["pack"]), file=True)

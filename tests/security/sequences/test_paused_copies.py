@@ -385,3 +385,57 @@ def test_a_relative_who_reads_on_the_site_is_told_that_it_is_confidential(case):
     path = f"/bundles/{release['id']}/read/{release['items'][0]['id']}"
 
     assert "Confidential" in said(case.exchange.visit("storage", case.make_id("father"), path).text)
+
+
+def reopen(case, name):
+    """The officer opens a document for decisions again, and decides nothing."""
+    case.ask_about(name, "officer", "DELETE", "/submission")
+    case.settle()
+
+
+@pytest.mark.parametrize("is_reopened_first", [False, True])
+@pytest.mark.parametrize("how", ["redacted", "withheld"])
+def test_opening_a_document_for_decisions_again_ends_no_pause(case, how, is_reopened_first):
+    """The question has then become a suggestion, which nobody has decided."""
+    share(case, "note", f"{UNNOTICED}\n\n{ADVICE}", "panel")
+    annex = get_edition(case, "note", "panel")
+    case.upload("letter", NAMED if how == "redacted" else f"{HIS}\n\n{ADVICE}")
+    if is_reopened_first:
+        reopen(case, "note")
+    assert open_copy(case, annex)
+
+    if how == "redacted":
+        case.decide("letter", "Zabrowny", "accepted", scope="here")
+    else:
+        whole = {"item": case.locate("letter", "Counsel")["item"], "whole": True}
+        case.try_change("letter", "withhold", audiences=["PANEL"], reason="harm", **whole)
+    if not is_reopened_first:
+        reopen(case, "note")
+
+    with pytest.raises(Conflict, match="copy-unsearched"):
+        open_copy(case, annex)
+    assert read_pausing_words(case, "note")
+
+
+def test_words_that_a_second_reader_allowed_pause_nothing_when_their_document_is_reopened(case):
+    """Her answer still holds."""
+    share(case, "note", UNNOTICED, "panel")
+    case.upload("letter", NAMED)
+    case.decide("letter", "Zabrowny", "accepted", scope="here")
+    answer(case, "note", "panel")
+
+    reopen(case, "note")
+
+    assert open_copy(case, get_edition(case, "note", "panel"))
+
+
+def test_a_signed_text_waits_for_an_everyday_word_that_was_added_as_a_name(case):
+    """As an annex with that word does."""
+    text = SignedText(case, "Nobody asked why the child was left with dumpling so often.")
+    case.upload("letter", "The lodger, known to all as dumpling, had a key.")
+
+    added = {"words": "dumpling", "category": "person", "label": "Person"}
+    case.ask_about("letter", "officer", "POST", "/words", json=added)
+    case.settle()
+
+    assert text.list_marks()

@@ -4,6 +4,7 @@ import pytest
 
 from services.notification.domain.backoff import PARK_AFTER
 from services.notification.domain.records import PackState
+from shared.domain.access.policy import Role
 from shared.domain.errors import Unavailable
 from tests.builders.notification.room import CASE, Room
 from tests.builders.notification.site import Site
@@ -74,9 +75,18 @@ def test_a_pack_that_the_panel_collects_says_what_it_waits_for(signed: Room, sto
     page = said(manager.get(f"/cases/{CASE}/pack").text)
     assert "One of its documents is paused" in page
     assert "Download" not in page
+    assert "/pack/files/" not in manager.get(f"/cases/{CASE}/pack").text
+    room.member("per-panel", Role.PANEL)
+    secretariat = Site(room).client("per-panel", Role.PANEL)
+    assert "Download the package" not in secretariat.get("/packs").text
 
     end_search(storage, CASE, "ed-1")
     assert "Download the whole pack" in said(manager.get(f"/cases/{CASE}/pack").text)
+    assert "Download the package" in secretariat.get("/packs").text
+
+    room.withdraw("ed-1", "doc-1")
+    assert "Ready to collect" not in manager.get(f"/cases/{CASE}/pack").text
+    assert "Ready to collect" not in secretariat.get("/packs").text
 
 
 def test_a_pack_that_has_left_is_no_draft_when_an_annex_closes(signed: Room):

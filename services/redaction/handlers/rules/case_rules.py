@@ -201,10 +201,15 @@ class CaseRules:
             agency_may_read = not certain or span.category in _COLLEAGUES
             if is_agency and agency_may_read and not taken.from_all:
                 continue
+            # It is only a guess that "hope" is the redacted "Hope", unless "hope" was redacted.
+            words = text[span.start : span.end]
+            is_only_guessed = span.detector == BY_EVERYDAY and not (
+                words.islower() and words == taken.words
+            )
             if certain and (taken.from_all or span.category not in DETAILS):
                 kind = PROFESSIONAL if span.category in OF_WORK else WITHHELD
                 marks.add(Mark(field, span.start, span.end, kind))
-            elif taken.binds_since or span.detector != BY_EVERYDAY:
+            elif taken.binds_since or not is_only_guessed:
                 # A doubt, or a detail, is marked by its kind, as a detector's finding is.
                 marks.add(Mark(field, span.start, span.end, str(span.category)))
         return marks

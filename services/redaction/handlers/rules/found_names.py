@@ -305,10 +305,18 @@ def find_hidden_late_names(
 ) -> dict[str, set[str]]:
     """Return, by document, the ids of the late names' questions that are no longer a guess.
 
-    A person has redacted that name, or a word of it, somewhere in the case.
+    A person has redacted that name, or a word of it, somewhere in the case. In a document that is
+    open for decisions again, each such question has become an undecided mark, and has its id.
     """
     waiting = uow.tally(FileFindings, ("document",), document=sorted(documents), waiting=True)
-    if not waiting:
+    undecided = uow.tally(
+        Proposal,
+        ("document", "item", "id", "start", "end", "fingerprint"),
+        document=sorted(documents),
+        state=ProposalState.OPEN,
+        category=SOUGHT,
+    )
+    if not waiting and not undecided:
         return {}
     reviews = uow.find(Review, id=[document for (document,) in waiting])
     hidden_keys = derive_from_documents(
@@ -319,6 +327,17 @@ def find_hidden_late_names(
         for late in late_names:
             if not hidden_keys.isdisjoint(late.keys):
                 found[document].add(late.question.id)
+
+    hidden_places = {
+        findings.id: Covered(
+            (start, end) for key, start, end in findings.list_mentions() if key in hidden_keys
+        )
+        for findings in uow.find(FileFindings, id=sorted({item for _, item, *_ in undecided}))
+    }
+    for document, item, mark, start, end, fingerprint in undecided:
+        has_hidden_word = item in hidden_places and hidden_places[item].touches(start, end)
+        if has_hidden_word or shorten_fingerprint(fingerprint) in hidden_keys:
+            found[document].add(mark)
     return found
 
 

@@ -90,6 +90,7 @@ def test_so_is_the_manager_of_a_pack_that_follows_an_earlier_one(at):
     for person in (LA, ICB, POLICE):
         at.sign(person)
     assert at.decision.is_correction
+    assert "receipt of the new pack" in said(at.manager.get(f"/cases/{at.case}").text)
     at.tell("edition.withdrawn", reason="more-taken-out", **at.about)
 
     assert "cannot be sent" in read_today(at.manager)

@@ -34,7 +34,8 @@ _LOOKS_LIKE = {
     WITHHELD: "is withheld in this case: leave it out",
     LIKE_WITHHELD: "may retell something that is withheld in this case",
     PROFESSIONAL: "is redacted in this case, and may be a professional's: write their role",
-    HIDDEN_SINCE: "has been redacted or withheld in this case since this text was checked",
+    HIDDEN_SINCE: "has been redacted or withheld in this case since this text was checked, and "
+    "may give away a person, an informant or a secret",
     "person": "looks like a name",
     "staff": "looks like a professional's name: write their role",
     "date": "is an exact date: write the month and year",

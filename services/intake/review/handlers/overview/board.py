@@ -344,10 +344,10 @@ def _list_questioned(
     )
 
 
-def _is_blocked_by_words(decision: Decision | None, gathered: _Gathered) -> bool:
+def _has_unsent_pack(decision: Decision | None, gathered: _Gathered) -> bool:
     if decision is None or decision.state is not DecisionState.COMPLETE:
         return False
-    return decision.must_change and not _has_left(decision, gathered.facts.get(decision.case, []))
+    return not _has_left(decision, gathered.facts.get(decision.case, []))
 
 
 def _has_left(decision: Decision, facts: Iterable[ClockFact]) -> bool:
@@ -412,6 +412,7 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
     undelivered = gathered.deliveries.get(case.id, {})
     sent_on = next((one.stopped_on for one in clocks if one.code is ClockCode.C5), None)
     not_needed = gathered.stages.get((case.id, _NOT_NEEDED), 0)
+    has_unsent_pack = _has_unsent_pack(decision, gathered)
     now = CaseNow(
         not_needed=not_needed,
         days_since_pack=gathered.calendar.working_days(sent_on, gathered.today) if sent_on else 0,
@@ -444,7 +445,8 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
         unanswered=gathered.progress.messages(case.id, *UNANSWERED),
         unapproved=gathered.unapproved.get(decision.id, ()) if decision else (),
         questioned=() if gone else _list_questioned(case.id, decision, gathered),
-        words_block_pack=_is_blocked_by_words(decision, gathered),
+        has_unsent_pack=has_unsent_pack,
+        words_block_pack=bool(has_unsent_pack and decision and decision.must_change),
     )
     return BoardRow(
         case=case,

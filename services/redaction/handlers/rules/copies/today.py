@@ -54,7 +54,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.second_reading.records import PassageAnswer
-from services.redaction.domain.second_reading.residual import Risk, RiskKind
+from services.redaction.domain.second_reading.residual import Risk, RiskKind, make_risk
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Replacement, Span
 from services.redaction.domain.withholding.withheld import (
     LEFT_OUT,
@@ -392,7 +392,11 @@ class DocumentToday:
                 # A mark that this reader may read either way is no question about her copy.
                 words = text[mark.start : mark.end]
                 if treatment(span_of(mark), audience, self._register, words) is not Treatment.KEEP:
-                    questions[audience].append(_describe_undecided(mark))
+                    question = _describe_undecided(mark)
+                    if mark.id in self._hidden_late_names:
+                        pauses = self._pauses_undecided(mark, undecided, text, audience)
+                        question = question._replace(is_hidden_elsewhere=pauses)
+                    questions[audience].append(question)
         return questions
 
     def _list_other_people(
@@ -460,6 +464,19 @@ class DocumentToday:
     def _hidden_late_names(self) -> set[str]:
         review = self._review
         return find_hidden_late_names(review.case, [review.id], self._uow).get(review.id, set())
+
+    def _pauses_undecided(
+        self, mark: Proposal, undecided: Sequence[Proposal], text: str, audience: Audience
+    ) -> bool:
+        """Return whether a mark of a name that is hidden elsewhere pauses as its question would."""
+        places = sorted(
+            (other.start, other.end) for other in undecided if other.fingerprint == mark.fingerprint
+        )
+        # A second reader may have allowed the name before the document was opened again.
+        asked_before = make_risk(mark.item, RiskKind.NAME_FOUND_LATER, places)
+        if (asked_before.id, str(audience)) in self._answered:
+            return False
+        return not self._is_only_guessed(text, mark.start, mark.end)
 
     def _is_only_guessed(self, text: str, start: int, end: int) -> bool:
         """Return whether a place is as "hope" is to the "Hope" whom an officer redacted."""
