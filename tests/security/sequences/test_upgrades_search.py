@@ -33,7 +33,7 @@ def test_it_closes_a_repeat_of_a_passage_that_was_taken_back(case, monkeypatch):
         give(case, name, first, HERS)
     with monkeypatch.context() as old:
         old.setattr(reconciling, "find_reason_to_close", lambda _copy: None)
-        old.setattr(live, "is_paused_by_question", lambda _copy: False)
+        old.setattr(live, "list_pausing_questions", lambda _copy: [])
         Choosing(case, "note").go_to("termination").press("leave-out")
     with case.exchange.units() as uow:
         for stored in uow.find(LeftOutSentences, case=case.id):
