@@ -30,12 +30,13 @@ def add(pages: Blueprint, packs: PackDesk) -> None:
 
     def page(case: str, code: str = "") -> str:
         found = packs.find(case)
+        is_paused = bool(found and packs.is_paused(found))
         return render_template(
             "deliveries/pack.html",
             case=case,
             found=found,
-            contents=packs.contents(found) if found else [],
-            is_paused=bool(found and packs.is_paused(found)),
+            contents=packs.contents(found) if found and not is_paused else [],
+            is_paused=is_paused,
             panel=packs.panel,
             mailbox=packs.mailbox,
             manages=may(Action.CASE_MANAGE, Target(case=case)),

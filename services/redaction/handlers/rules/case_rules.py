@@ -203,9 +203,8 @@ class CaseRules:
                 continue
             # It is only a guess that "hope" is the redacted "Hope", unless "hope" was redacted.
             words = text[span.start : span.end]
-            is_only_guessed = span.detector == BY_EVERYDAY and not (
-                words.islower() and words == taken.words
-            )
+            was_redacted_in_small_letters = words.islower() and words == taken.words
+            is_only_guessed = span.detector == BY_EVERYDAY and not was_redacted_in_small_letters
             if certain and (taken.from_all or span.category not in DETAILS):
                 kind = PROFESSIONAL if span.category in OF_WORK else WITHHELD
                 marks.add(Mark(field, span.start, span.end, kind))

@@ -93,6 +93,15 @@ class _Phrase(NamedTuple):
     end: int
 
 
+class _UndecidedMark(NamedTuple):
+    id: str
+    document: str
+    item: str
+    start: int
+    end: int
+    fingerprint: str
+
+
 class _LateName(NamedTuple):
     """A question about a name, with the keys of the name's words."""
 
@@ -309,13 +318,14 @@ def find_hidden_late_names(
     open for decisions again, each such question has become an undecided mark, and has its id.
     """
     waiting = uow.tally(FileFindings, ("document",), document=sorted(documents), waiting=True)
-    undecided = uow.tally(
+    rows = uow.tally(
         Proposal,
-        ("document", "item", "id", "start", "end", "fingerprint"),
+        _UndecidedMark._fields,
         document=sorted(documents),
         state=ProposalState.OPEN,
         category=SOUGHT,
     )
+    undecided = [_UndecidedMark(*row) for row in rows]
     if not waiting and not undecided:
         return {}
     reviews = uow.find(Review, id=[document for (document,) in waiting])
@@ -327,18 +337,28 @@ def find_hidden_late_names(
         for late in late_names:
             if not hidden_keys.isdisjoint(late.keys):
                 found[document].add(late.question.id)
-
-    hidden_places = {
-        findings.id: Covered(
-            (start, end) for key, start, end in findings.list_mentions() if key in hidden_keys
-        )
-        for findings in uow.find(FileFindings, id=sorted({item for _, item, *_ in undecided}))
-    }
-    for document, item, mark, start, end, fingerprint in undecided:
-        has_hidden_word = item in hidden_places and hidden_places[item].touches(start, end)
-        if has_hidden_word or shorten_fingerprint(fingerprint) in hidden_keys:
-            found[document].add(mark)
+    for mark in _select_hidden_marks(undecided, hidden_keys, uow):
+        found[mark.document].add(mark.id)
     return found
+
+
+def _select_hidden_marks(
+    marks: Sequence[_UndecidedMark], hidden_keys: Collection[int], uow: UnitOfWork
+) -> list[_UndecidedMark]:
+    """Return the marks of which the whole name, or one word, has one of these keys."""
+    hidden_words = {}
+    for findings in uow.find(FileFindings, id=sorted({mark.item for mark in marks})):
+        mentions = findings.list_mentions()
+        places = [(start, end) for key, start, end in mentions if key in hidden_keys]
+        hidden_words[findings.id] = Covered(places)
+
+    selected = []
+    for mark in marks:
+        in_file = hidden_words.get(mark.item)
+        has_hidden_word = in_file is not None and in_file.touches(mark.start, mark.end)
+        if has_hidden_word or shorten_fingerprint(mark.fingerprint) in hidden_keys:
+            selected.append(mark)
+    return selected
 
 
 def _load_hidden_keys(uow: UnitOfWork, documents: Sequence[str]) -> dict[str, list[int]]:

@@ -271,14 +271,14 @@ def show_places(desk: Desk, table: Table, row: Row) -> Json:
     if any(marks.key.detector == BY_REGISTERED_WORD for marks in in_turn):
         # A single sentence may mean the person, so a sample cannot answer this row.
         most = tried = _MOST_SENTENCES
-    by_file = {one.key.item: one for one in reversed(in_turn[:tried])}
+    by_file = {group.key.item: group for group in reversed(in_turn[:tried])}
     chosen = list(dict.fromkeys([*reversed(by_file.values()), *in_turn[:tried]]))[:tried]
     with desk.units() as uow:
         found, names = find_marks(chosen, uow), name_documents(table.case.record.id, uow)
     first = dict(found)
     marks = [*(first[one] for one in chosen if one in first), *(mark for _, mark in found)]
     different = {one.anchor: one for one in reversed(marks)}
-    marks = [one for one in dict.fromkeys(marks) if different[one.anchor] is one][:most]
+    marks = [mark for mark in dict.fromkeys(marks) if different[mark.anchor] is mark][:most]
     if row.category == PICTURE:
         with desk.units() as uow:
             spots = uow.find(Spot, id=[one.id for one in marks])

@@ -148,7 +148,7 @@ class Reader:
         plain = _RANGE.sub(r"page \1", words.removesuffix(OF_THE_COPY))
         reference, file, page = citation_in(plain) or ("", 0, 0)
         files = [one for one in view.items if view.reference_of(one).lower() == reference]
-        item = next((one for one in files if view.file_numbers[one.id] == file), None)
+        item = next((shared for shared in files if view.file_numbers[shared.id] == file), None)
         if item is None:
             return None
         if page > 1 and not words.endswith(OF_THE_COPY):

@@ -315,12 +315,7 @@ def _unapproved(
 ) -> Mapping[str, tuple[str, ...]]:
     """Return, for each signed decision whose pack has not left, the annexes that hold it up."""
     facts_by_case = by("case", facts)
-    signed = {
-        decision.id
-        for decision in decisions
-        if decision.state is DecisionState.COMPLETE
-        if not _has_left(decision, facts_by_case.get(decision.case, []))
-    }
+    signed = {decision.id for decision in decisions if _has_unsent_pack(decision, facts_by_case)}
     annexes = {one.decision: one.annexes for one in versions if one.decision in signed}
     waiting = waiting_for_people([one for ids in annexes.values() for one in ids], uow)
     references = {key: name.reference for key, name in names_of(waiting, uow).items()}
@@ -344,10 +339,12 @@ def _list_questioned(
     )
 
 
-def _has_unsent_pack(decision: Decision | None, gathered: _Gathered) -> bool:
+def _has_unsent_pack(
+    decision: Decision | None, facts_by_case: Mapping[str, Sequence[ClockFact]]
+) -> bool:
     if decision is None or decision.state is not DecisionState.COMPLETE:
         return False
-    return not _has_left(decision, gathered.facts.get(decision.case, []))
+    return not _has_left(decision, facts_by_case.get(decision.case, []))
 
 
 def _has_left(decision: Decision, facts: Iterable[ClockFact]) -> bool:
@@ -412,7 +409,7 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
     undelivered = gathered.deliveries.get(case.id, {})
     sent_on = next((one.stopped_on for one in clocks if one.code is ClockCode.C5), None)
     not_needed = gathered.stages.get((case.id, _NOT_NEEDED), 0)
-    has_unsent_pack = _has_unsent_pack(decision, gathered)
+    has_unsent_pack = _has_unsent_pack(decision, gathered.facts)
     now = CaseNow(
         not_needed=not_needed,
         days_since_pack=gathered.calendar.working_days(sent_on, gathered.today) if sent_on else 0,
