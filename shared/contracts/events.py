@@ -86,9 +86,16 @@ _SPECS: dict[tuple[str, int], EventSpec] = {}
 
 
 def _event(
-    event_type: str, producer: str, queues: tuple[str, ...], **body: fields.Field[Any]
+    event_type: str,
+    producer: str,
+    queues: tuple[str, ...],
+    added_later: Mapping[str, fields.Field[Any]] | None = None,
+    /,
+    **body: fields.Field[Any],
 ) -> None:
     bodies = [body]
+    if added_later:
+        bodies.append({**body, **added_later})
     if "audience" in body:  # version 2 takes labels with apostrophes and hyphens
         bodies.append(body | {"audience": _audience(RELATIVE_LABEL)})
     for version, members in enumerate(bodies, 1):
@@ -416,8 +423,15 @@ _event(
 # A guest who was stored under the directory's key was moved to the case's key. Their contact
 # details are to follow.
 _event("guest.resealed", "intake", ("notification.work",), person=_id(), revision=_count())
-# Whether parallel proceedings keep anything new from the relatives' releases.
-_event("family-hold.changed", "intake", ("storage.facts",), held=_flag())
+# Whether parallel proceedings keep anything new from the relatives' releases. Version 2 adds who is
+# not to be told yet: the whole family, or the people in `not_told`.
+_event(
+    "family-hold.changed",
+    "intake",
+    ("storage.facts",),
+    {"nobody_told": _flag(), "not_told": _ids()},
+    held=_flag(),
+)
 # Whether an open subject access or freedom of information request forbids destruction.
 _event("request-hold.changed", "intake", ("storage.facts",), held=_flag())
 # Which documents a subject access requester may not get yet: the `harmful` and `waiting` references
@@ -754,6 +768,17 @@ _event("keyring.away", "storage", ("intake.facts",))
 _event("document.deleted", "storage", ("redaction.work", "intake.facts"), document=_id())
 # The agencies' files are destroyed, so their word hashes go.
 _event("sources.destroyed", "storage", ("redaction.work",), key=_id())
+# Destroying a `part` of a case was proposed, withdrawn, confirmed or stopped. Once the whole case
+# is confirmed, its review is taken down. The latest event holds.
+_event(
+    "destruction.changed",
+    "storage",
+    ("intake.work",),
+    proposal=_id(),
+    part=_code(),
+    state=_code(),
+    actor=_id(),
+)
 # Two people destroyed the whole case: its clocks stop and it accepts nothing more.
 _event("case.destroyed", "storage", ("intake.facts",), key=_id())
 # --- notification -----------------------------------------------------------------------------

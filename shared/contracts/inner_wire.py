@@ -9,4 +9,5 @@ RETURNS = "/api/v1/inner/returns"
 RELAYED_RETURNS = "/api/v1/vault/returns"
 """Redaction has no network route to intake, so storage passes this question on."""
 SENDER = "/api/v1/inner/sender"
+STANDING = "/api/v1/inner/standing"
 TOKEN_HOLDER = "/api/v1/inner/token-holder"  # noqa: S105 - an address, not a secret

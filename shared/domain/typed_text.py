@@ -344,6 +344,7 @@ _INPUTS = {
         storage/NewPassageSchema quotation
         storage/PlaceSchema item
         storage/ProposalSchema proposal
+        storage/ProposeSchema answered
         storage/QuestionSchema actor case document kind
         storage/SoughtSchema document person
         storage/StartSchema case

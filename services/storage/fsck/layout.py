@@ -195,6 +195,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "edition.withdrawn": ("storage.facts", "notification.facts", "intake.facts"),
     "file.access-changed": ("storage.facts", "intake.facts"),
     "wrong-file.decided": ("redaction.facts",),
+    "destruction.changed": ("intake.work",),
     "family-hold.changed": ("storage.facts",),
     "health-hold.changed": ("storage.facts",),
     "membership.granted": ("redaction.facts", "storage.facts", "notification.facts"),

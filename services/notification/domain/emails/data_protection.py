@@ -39,6 +39,11 @@ EMAILS = {
         "must agree. Open the case and choose Data breaches.",
         "/cases",
     ),
+    "destruction-proposed": Words(
+        "A destruction needs a second person",
+        "Somebody has proposed to destroy records of one of your cases. Nothing is destroyed until "
+        "another manager or partner confirms it. The Today page leads to the proposal.",
+    ),
     "deletion-stopped": Words(
         "A file was not deleted",
         "The case has a legal hold or an open information request. The file stays closed. When "

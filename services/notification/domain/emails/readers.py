@@ -16,8 +16,8 @@ EMAILS = {
     ),
     "family-not-told": Words(
         "Can the family be told now?",
-        "It was decided not to tell a family yet, and to look at this again on $due_on. Write to "
-        "them, or record the reason and a new date.",
+        "It was decided not to tell a family yet, and to look at this again on $due_on. They get "
+        "nothing new until you lift the hold. Lift it, or record the reason and a new date.",
         "/cases",
     ),
     "message-for-manager": Words(
