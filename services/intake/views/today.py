@@ -41,6 +41,7 @@ from services.intake.review.handlers.start.referrals import REFERRAL
 from services.intake.review.handlers.start.register_differences import find_differences
 from services.intake.views.calls import Call, list_calls
 from services.intake.views.case_list import CaseList
+from services.intake.views.destructions import list_awaited_destructions
 from services.intake.views.review_tasks import list_steps
 from services.intake.views.slips import list_slips
 from shared.domain.access.policy import Action, Role, Target
@@ -147,6 +148,10 @@ def _list_own_cases(cases: CaseList) -> Iterator[CaseDuties]:
     slips = cases.snapshot.load(
         (list_slips, managed), lambda: list_slips(managed, cases.uow, cases.desk.vault)
     )
+    destructions = cases.snapshot.load(
+        (list_awaited_destructions, subject()),
+        lambda: list_awaited_destructions(subject(), cases.uow),
+    )
     for row in rows:
         if row.now is None:
             continue
@@ -161,6 +166,7 @@ def _list_own_cases(cases: CaseList) -> Iterator[CaseDuties]:
         urgent = [slip for slip in slips if slip.case == at.case and slip.is_urgent]
         if not row.now.destroyed:
             first += [Duty(slip.words, slip.address, Status.URGENT) for slip in urgent]
+            first += [Duty(words, link) for case, words, link in destructions if case == at.case]
         if first:
             duties = [*first, *(one for one in duties if one.status is not Status.WAITING)]
         yield CaseDuties(row.case, duties, clock)
