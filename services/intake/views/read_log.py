@@ -28,13 +28,15 @@ class _WatchedVault:
         return getattr(self._vault, name)
 
     def open_value(self, case: str, purpose: str, sealed: bytes) -> bytes:
-        _note(case, purpose)
-        return self._vault.open_value(case, purpose, sealed)
+        opened = self._vault.open_value(case, purpose, sealed)
+        _note(case, purpose)  # Only now: what the vault refuses was not read.
+        return opened
 
     def open_values(self, case: str, purpose: str, sealed: Sequence[bytes]) -> list[bytes]:
-        if sealed:
+        opened = self._vault.open_values(case, purpose, sealed)
+        if opened:
             _note(case, purpose)
-        return self._vault.open_values(case, purpose, sealed)
+        return opened
 
 
 def _note(case: str, purpose: str) -> None:

@@ -13,7 +13,7 @@ from services.intake.views.read_log import watch_readings
 from shared.domain.access.policy import Role
 from shared.domain.calendar import add_working_days
 from shared.domain.document_names import REPORT
-from shared.domain.errors import Unavailable
+from shared.domain.errors import Refused, Unavailable
 from tests.builders.intake.case_start import Manager, boxes, summary, told
 from tests.builders.intake.decisions import Deciding
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
@@ -213,6 +213,18 @@ def test_every_reading_of_a_form_is_logged(at, monkeypatch):
     monkeypatch.setattr(at.site.vault, "log", Mock(side_effect=Unavailable("log-away", "Away.")))
     refused = at.browser.get(f"/cases/{at.case}/breaches")
     assert (refused.status_code, "astray" in refused.text) == (503, False)
+
+
+def test_a_refused_reading_is_not_logged(at, monkeypatch):
+    """The keys are gone, so nothing was read."""
+    at.sends("data-breach", {"what": "A letter went astray.", **boxes("found_at", at.now)})
+    logged = []
+    monkeypatch.setattr(at.site.vault, "log", logged.append)
+    refusal = Mock(side_effect=Refused("case-key-destroyed", "Destroyed."))
+    for name in ("open_value", "open_values"):
+        monkeypatch.setattr(at.site.vault, name, refusal)
+    assert at.browser.get(f"/cases/{at.case}/data-breach").status_code == 403
+    assert logged == []
 
 
 def test_the_vault_that_logs_readings_still_reserves_references(at):
