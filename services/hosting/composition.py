@@ -82,6 +82,7 @@ from shared.observe import trace
 from shared.observe.log import logger
 from shared.observe.sandbox import CountedSandbox
 from shared.ports.bus import Bus
+from shared.ports.case_holds import CaseStanding, FindStanding
 from shared.ports.clock import Clock
 from shared.ports.identity_provider import IdentityProvider
 from shared.ports.keys import Keys
@@ -213,6 +214,9 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
     def find_returns(case: str) -> Returns:  # as ``find_sender``
         return intake_answers.find_returns(case)
 
+    def find_standing(case: str) -> CaseStanding:  # as ``find_sender``
+        return intake_answers.find_standing(case)
+
     def find_token_holder(untrusted_secret: str) -> TokenHolder | None:  # as ``called``
         return reviewer_tokens.find_holder(people, untrusted_secret)
 
@@ -223,6 +227,7 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
         called,
         find_returns=find_returns,
         find_sender=find_sender,
+        find_standing=find_standing,
         find_token_holder=find_token_holder,
     )
     people = people_desk(ground, units["intake"], vault)
@@ -269,6 +274,7 @@ def build_storage(
     serve_vault: bool = False,
     find_returns: FindReturns = ask_nobody,
     find_sender: FindSender = ask_nobody,
+    find_standing: FindStanding = ask_nobody,
     find_token_holder: FindTokenHolder = find_no_holder,
 ) -> tuple[Service, StorageVault]:
     """Storage and its vault, with the directory's key made."""
@@ -289,6 +295,7 @@ def build_storage(
         called=called,
         find_returns=find_returns,
         find_sender=find_sender,
+        find_standing=find_standing,
         find_token_holder=find_token_holder,
         publishing=_publishing(ground.settings),
         scrub_rate=ground.settings.scrub_mib_a_second << 20,

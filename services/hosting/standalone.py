@@ -117,6 +117,7 @@ def _storage(ground: Ground, units: SqlUnits) -> Service:
         serve_vault=True,
         find_returns=partial(page_facts.find_returns, asked, RETURNS),
         find_sender=partial(page_facts.find_sender, asked),
+        find_standing=partial(page_facts.find_standing, asked),
         find_token_holder=partial(questions_http.find_token_holder, asked),
     )
     return service

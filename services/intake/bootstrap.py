@@ -27,7 +27,7 @@ from services.intake.people.handlers import reviewer_tokens
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
-from services.intake.review.handlers import checked_texts, projections
+from services.intake.review.handlers import checked_texts, destruction, projections
 from services.intake.review.handlers.correspondence.dispatch import on_dispatch_changed
 from services.intake.review.handlers.decision import marks
 from services.intake.review.handlers.decision.completing import settle_differences
@@ -39,7 +39,10 @@ from services.intake.review.handlers.panel.pack_sent import on_pack_rehearsed, o
 from services.intake.review.handlers.panel.unsent_packs import PackResumer
 from services.intake.review.handlers.papers.author_lists import on_author_list_sent
 from services.intake.review.handlers.publication.copies_clock import reconcile_copies
-from services.intake.review.handlers.publication.publishing import take_down_withdrawn
+from services.intake.review.handlers.publication.publishing import (
+    send_held_copies,
+    take_down_withdrawn,
+)
 from services.intake.review.handlers.publication.questioned_copies import (
     on_edition_paused,
     on_edition_questioned,
@@ -62,6 +65,7 @@ from shared.ports.vault import Vault
 from shared.service import Consumer, Service, Tick
 from shared.unlocking.client import unlock_all
 from shared.web.app import create_app
+from shared.web.destroyed_cases import close_pages
 from shared.web.settings import WebSettings
 
 NAME = "intake"
@@ -70,6 +74,8 @@ RECORDS = (*OWN_RECORDS, *PEOPLE_RECORDS)
 CLOCK_SECONDS = 60.0
 SWEEP_SECONDS = 20.0
 ABANDON_SECONDS = 3600.0
+_KEPT_PAGES = ("/cases/<case>", "/cases/<case>/people", "/cases/<case>/publishing")
+"""Of a destroyed case: what it was, who may still see that, and why its review came down."""
 
 
 def build(
@@ -151,6 +157,7 @@ def build(
         api_tokens=entrance.api_tokens,
     )
     log_readings(application, vault)
+    close_pages(application, partial(_is_destroyed, units), _KEPT_PAGES)
     application.extensions[page_answers.EXTENSION] = answers
     reports_skips = scanner.reports_skips if isinstance(scanner, SkippingScanner) else None
     checkers = Checkers(scanner.scan, inspector(sandbox), reports_skips, unlock)
@@ -162,6 +169,11 @@ def build(
         consumers=consumers(units, desk, checkers),
         ticks=(*entrance.ticks, *ticks(units, desk, people)),
     )
+
+
+def _is_destroyed(units: UnitOfWorkFactory, case: str) -> bool:
+    with units() as uow:
+        return uow.count(Case, id=case, state=CaseState.DESTROYED) > 0
 
 
 def inspector(sandbox: Sandbox) -> checking.Inspect:
@@ -240,6 +252,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "release.expiry-changed": projections.release_expiry_changed,
         "release.recalled": note_release_recalled,
         "case.destroyed": projections.case_destroyed,
+        "destruction.changed": partial(destruction.on_destruction_changed, desk=desk),
         "request.emailed": on_request_emailed,
         "delivery.failed": projections.delivery_failed,
         "delivery.settled": projections.delivery_settled,
@@ -274,6 +287,10 @@ def ticks(
             remind_owners(uow, desk)
             uow.commit()
 
+    def settle_publications() -> None:
+        take_down_withdrawn(units, desk)
+        send_held_copies(units, desk)
+
     old = frozenset[str]()
 
     def abandon() -> None:
@@ -289,7 +306,7 @@ def ticks(
         Tick("intake.abandon-uploads", ABANDON_SECONDS, abandon),
         Tick("intake.resume-packs", CLOCK_SECONDS, PackResumer(units, desk).resume_packs),
         Tick("intake.reminders", CLOCK_SECONDS, remind),
-        Tick("intake.take-down-withdrawn", SWEEP_SECONDS, lambda: take_down_withdrawn(units, desk)),
+        Tick("intake.take-down-withdrawn", SWEEP_SECONDS, settle_publications),
         Tick("intake.reconcile-copies", SWEEP_SECONDS, lambda: reconcile_copies(units, desk)),
         Tick("intake.cover-leave", CLOCK_SECONDS, lambda: team_roles.update_cover(units, desk)),
         Tick("intake.check-pool", CLOCK_SECONDS, lambda: check_pool(units, desk)),

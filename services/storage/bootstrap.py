@@ -57,6 +57,7 @@ from services.storage.web.retention.desk import RetentionDesk
 from shared.crypto.notes import NoteSigner
 from shared.domain.access.access_tokens import Verify
 from shared.ports.blobs import Blobs
+from shared.ports.case_holds import FindStanding
 from shared.ports.clock import Clock
 from shared.ports.keyring import Keyring
 from shared.ports.keys import Keys
@@ -69,6 +70,7 @@ from shared.service import Consumer, Service, Tick
 from shared.web import titles
 from shared.web.access import projection
 from shared.web.app import create_app
+from shared.web.destroyed_cases import close_pages
 from shared.web.settings import WebSettings
 
 NAME = "storage"
@@ -90,6 +92,14 @@ KEY_JOBS_SECONDS = 5.0
 INDEXING = "storage.index"
 INDEXING_SECONDS = 5.0
 PUBLISHING_SECONDS = 10.0
+_KEPT_PAGES = (
+    "/cases/<case>/retention",
+    "/cases/<case>/destruction/certificate",
+    "/cases/<case>/destruction/sources/certificate",
+    "/cases/<case>/export",
+    "/cases/<case>/seen",
+)
+"""Of a destroyed case: what shows that it was destroyed, and who had read it."""
 
 
 def build(
@@ -114,6 +124,7 @@ def build(
     sandbox: Sandbox | None = None,
     find_returns: FindReturns = ask_nobody,
     find_sender: FindSender = ask_nobody,
+    find_standing: FindStanding = ask_nobody,
     find_token_holder: FindTokenHolder = find_no_holder,
 ) -> tuple[Service, StorageVault]:
     """The service, ready to be run, and the vault for the others.
@@ -131,12 +142,13 @@ def build(
     reading in a browser; without one they are only downloaded. ``find_sender`` asks intake whose a
     document is, and ``find_returns`` when a report is due. That is also passed on for a redaction
     service that runs apart.
-    ``find_token_holder`` asks intake whose a reviewer's token is.
+    ``find_token_holder`` asks intake whose a reviewer's token is, and ``find_standing`` what holds
+    a case. Without that, nothing is destroyed.
     """
     log = Log(NoteSigner(log_origin, log_key), clock)
     vault = StorageVault(units, blobs, keys, keyring, log, clock, scrub=scrub)
     desk = Desk(units, vault, log, clock, Packaging(vault, clock, bundles_key), sandbox)
-    retention_desk = RetentionDesk(vault, rules or Rules())
+    retention_desk = RetentionDesk(vault, rules or Rules(), find_standing)
     seen = SeenDesk(units, vault, log, clock)
     scrubber = Scrubber(vault.turns, blobs, vault.ring, log, clock, rate=scrub_rate)
     key_jobs = KeyJobs(vault, others=others)
@@ -173,6 +185,7 @@ def build(
         clock=clock,
         find_token_holder=find_token_holder,
     )
+    close_pages(application, retention_desk.is_destroyed, _KEPT_PAGES)
     service = Service(
         name=NAME,
         mount=MOUNT,

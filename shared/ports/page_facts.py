@@ -62,6 +62,8 @@ class Returns:
     """The name of each reviewer who is appointed now, by the person's id."""
     doubted_labels: tuple[str, ...] = ()
     """The register's labels of the children who may belong to another case."""
+    family_holds: tuple[str, ...] = ()
+    """A sentence for each hold on what relatives get. It never quotes the reason that was typed."""
 
 
 @dataclass(frozen=True, slots=True)

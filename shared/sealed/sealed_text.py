@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from shared.domain.errors import Refused
+from shared.domain.errors import LockgateError, Refused
 from shared.ports.vault import Vault
 
 
@@ -29,3 +29,12 @@ def open_unless_destroyed(case: str, purpose: str, sealed: bytes | None, vault: 
     with ignore_destroyed_key():
         return vault.open_value(case, purpose, sealed).decode() if sealed else ""
     return ""
+
+
+def is_case_destroyed(case: str, vault: Vault) -> bool:
+    """Return whether the vault says that the case's key is gone. This is for pages, not a guard."""
+    try:
+        vault.seal_value(case, "is-destroyed", b"")
+    except LockgateError as error:
+        return error.code == "case-key-destroyed"
+    return False

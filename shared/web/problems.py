@@ -51,6 +51,7 @@ _TITLES: Mapping[int, str] = {
     503: "Sorry, Lockgate cannot do this right now",
 }
 _CODES: Mapping[str, str] = {
+    "case-destroyed": "The records of this case were destroyed",
     "case-key-destroyed": "The records of this case were destroyed",
     "copy-unsearched": "Please come back later",
     "paused": "Please come back later",

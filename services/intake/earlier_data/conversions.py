@@ -2,7 +2,14 @@
 
 from functools import partial
 
-from services.intake.earlier_data import decisions, documents, guests, requesters, stored_texts
+from services.intake.earlier_data import (
+    decisions,
+    documents,
+    family_holds,
+    guests,
+    requesters,
+    stored_texts,
+)
 from services.intake.handlers.desk import Desk
 from services.intake.people.ports import Desk as PeopleDesk
 from shared.ports.unit_of_work import UnitOfWorkFactory
@@ -15,6 +22,9 @@ def list_timers(
     """Return a timer for each conversion. Without ``people``, guests are not converted."""
     announced_cases: set[str] = set()
     timers = [
+        Tick(
+            "intake.announce-not-told", 20.0, partial(family_holds.announce_not_told, set(), units)
+        ),
         Tick("intake.check-texts", 60.0, partial(decisions.check_the_rest, units, desk)),
         Tick(
             "intake.submit-stored-texts",

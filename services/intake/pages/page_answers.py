@@ -1,7 +1,7 @@
 """Answers the questions that other services' pages ask intake, in one process or over HTTP."""
 
 from collections.abc import Collection, Iterable
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from typing import cast
 
 from flask import Blueprint, Response, request
@@ -20,11 +20,14 @@ from services.intake.handlers.doubted_children import list_doubted_labels
 from services.intake.handlers.requests.recipients import find_untold
 from services.intake.pages.shown import file_size
 from services.intake.people.handlers.directory import names_of
+from services.intake.review.handlers import destruction
+from services.intake.review.handlers.holds import describe_family_holds
 from services.intake.review.handlers.local_review.reviewers import appointed
 from services.intake.review.handlers.overview.board import ShownRequest, requests_of
-from shared.contracts.inner_wire import RETURNS, SENDER
+from shared.contracts.inner_wire import RETURNS, SENDER, STANDING
 from shared.domain.access.policy import Action, Target
 from shared.domain.wrong_child import FileAccess
+from shared.ports.case_holds import CaseStanding
 from shared.ports.page_facts import ReceivedDocument, RequestRow, Returns
 from shared.service import Service
 from shared.web.access.guard import guarded
@@ -66,18 +69,33 @@ class PageAnswers:
             appointees = {appointment.about for appointment in appointed(case, uow)}
             reviewers = names_of(appointees, uow=uow, vault=desk.vault) if appointees else {}
             doubted = list_doubted_labels(case, uow, desk)
+            family_holds = describe_family_holds(case, uow)
         states = [shown.request.state for shown in requests]
+        is_destroyed = found.state is CaseState.DESTROYED
+        rows = [_describe_request(shown, untold, escalated) for shown in requests]
+        received = [_describe_document(shown) for shown in documents]
+        if is_destroyed:
+            rows = [_end_request(row) if row.is_open else row for row in rows]
+            received = [replace(row, status="Destroyed", is_readable=False) for row in received]
         return Returns(
-            is_destroyed=found.state is CaseState.DESTROYED,
+            is_destroyed=is_destroyed,
             report_due_on=_find_report_day(clocks),
             reviewers=reviewers,
             doubted_labels=tuple(sorted(doubted)),
+            family_holds=tuple(family_holds),
             asked=sum(state is not RequestState.CANCELLED for state in states),
             answered=sum(state.is_answer for state in states),
             arriving=arriving,
-            requests=tuple(_describe_request(shown, untold, escalated) for shown in requests),
-            documents=tuple(_describe_document(shown) for shown in documents),
+            requests=tuple(rows),
+            documents=tuple(received),
         )
+
+    def find_standing(self, case: str) -> CaseStanding:
+        """Return what holds a case's destruction, and the days that its end must follow."""
+        # The answer shows nothing that was typed, so it is not logged as a reading of forms.
+        desk = replace(self.front.desk, vault=self.front.people.vault)
+        with self.front.units() as uow:
+            return destruction.find_standing(case, uow, desk)
 
     def find_sender(self, document: str) -> Target:
         """Return the case, agency and request that a document belongs to."""
@@ -108,6 +126,12 @@ def make_blueprint(answers: PageAnswers) -> Blueprint:
         found = {"case": target.case, "agency": target.agency, "request": target.request}
         return json_answer(found)
 
+    @api.get(STANDING)
+    @guarded(Action.SERVICE_CALL)
+    @answering
+    def standing() -> Response:
+        return json_answer(answers.find_standing(request.args.get("case", "")).to_json())
+
     return api
 
 
@@ -137,6 +161,10 @@ def _describe_request(
         is_late=shown.is_late,
         is_escalated=asked.id in escalated,
     )
+
+
+def _end_request(row: RequestRow) -> RequestRow:
+    return replace(row, answer="Not answered", due="No longer due", is_open=False, is_late=False)
 
 
 def _describe_document(shown: ShownDocument) -> ReceivedDocument:

@@ -118,11 +118,22 @@ class PackFact:
 
 @dataclass(frozen=True, slots=True)
 class FamilyHold:
-    """Whether parallel proceedings keep anything new from the relatives of the case ``id``."""
+    """What keeps anything new from the relatives of the case ``id``.
+
+    ``held`` is by parallel proceedings. The whole family is not to be told yet if ``nobody_told``,
+    and so are the people in ``not_told``. Both are None up to release 0.7.0.
+    """
 
     id: str
     held: bool
     sequence: int
+    nobody_told: bool | None = None
+    not_told: tuple[str, ...] | None = None
+
+    @property
+    def holds_anybody(self) -> bool:
+        """Whether any relative is held, for either reason."""
+        return bool(self.held or self.nobody_told or self.not_told)
 
 
 @dataclass(frozen=True, slots=True)

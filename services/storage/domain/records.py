@@ -448,6 +448,8 @@ class CaseDestruction:
     state: DestructionState
     certificate: bytes = b""
     revision: int = 0
+    answered: tuple[str, ...] | None = None
+    """The ids of the holds that everybody so far has answered. None up to release 0.7.0."""
 
 
 RECORDS: tuple[Record, ...] = (

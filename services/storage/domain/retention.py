@@ -5,19 +5,24 @@
 * Copies of agencies' source documents may go after some months and are due after some more; the
   case's own record is due after years. Each installation sets these (``Rules``).
 * A month or year later is the same day of the month, or the month's last day where there is none.
-* A legal hold wins over every date.
+* A legal hold wins over every date and every reason.
+* Proceedings and a running review win over every date. For another reason, both people answer each.
 """
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 
 from services.storage.domain.records import CaseEnd
-from shared.domain.calendar import add_months
+from shared.domain.calendar import add_months, in_words
 from shared.domain.errors import Conflict, Invalid, Refused
+from shared.ports.case_holds import CaseHold, CaseStanding, HoldCode
 
 MONTHS = 12
-RETENTION_OVER = "retention-over"
+RETENTION_OVER, OPENED_BY_MISTAKE = "retention-over", "opened-by-mistake"
+PUBLISHER = "intake"
+"""Who is on record for the end that a publication in Lockgate set."""
 
 EVENTS: dict[str, str] = {
     "published": "The report was published",
@@ -36,10 +41,15 @@ LIFT_REASONS: dict[str, str] = {
     "hold-ended": "The reason for the hold has ended",
     "hold-mistake": "It was set by mistake",
 }
+TAKE_BACK_REASONS: dict[str, str] = {
+    "not-ended": "The case has not ended",
+    "wrong-case": "It was meant for another case",
+    "wrong-day": "The date is wrong",
+}
 DESTRUCTION_REASONS: dict[str, str] = {
     RETENTION_OVER: "The time for keeping its records is over",
     "erasure-ordered": "The law or an order requires erasure",
-    "opened-by-mistake": "The case was opened by mistake",
+    OPENED_BY_MISTAKE: "The case was opened by mistake",
 }
 PARTS: dict[str, str] = {
     "case": "The whole case",
@@ -119,6 +129,59 @@ def check_end(end: CaseEnd, today: date) -> None:
         raise Invalid("case-end-event", "Choose what ended the case.")
     if end.ended_on > today:
         raise Invalid("case-end-day", "The day the case ended must be today or in the past.")
+
+
+def check_end_follows(end: CaseEnd, standing: CaseStanding) -> None:
+    """Raise Invalid ``case-end-early`` for an end before the case's last step."""
+    last = standing.last_step
+    if end.event == "closed" and standing.closing and standing.closing.day >= last.day:
+        last = standing.closing
+    if end.ended_on < last.day:
+        raise Invalid(
+            "case-end-early",
+            f"The case cannot have ended on {in_words(end.ended_on)}. Its last step, "
+            f"\u2018{last.called}\u2019, was on {in_words(last.day)}.",
+            see=f"/cases/{end.id}/record",
+        )
+
+
+def describe_impossible_end(end: CaseEnd | None, standing: CaseStanding) -> str:
+    """Return why a stored end must be corrected before anything is destroyed; else nothing."""
+    if end is None or end.ended_on >= standing.began_on:
+        return ""
+    return (
+        f"The case is recorded as ended on {in_words(end.ended_on)}, but it began on "
+        f"{in_words(standing.began_on)}. Nothing can be destroyed until the manager corrects its "
+        "end, or takes it back."
+    )
+
+
+def list_holds(standing: CaseStanding, *, sources: bool) -> list[CaseHold]:
+    """Return the holds on a case, or on its ``sources``, without which a review stays public."""
+    return [hold for hold in standing.holds if not (sources and hold.code is HoldCode.PUBLIC)]
+
+
+def check_holds(reason: str, holds: Collection[CaseHold], answered: Collection[str]) -> None:
+    """Raise unless a destruction for this reason may pass these holds.
+
+    Raises Conflict ``case-held`` for a hold that time alone never overrides, and
+    ``holds-unanswered`` for one whose id is not among those ``answered``.
+    """
+    for hold in holds:
+        # A review may stay public after its time. Then people need only know that it will go.
+        if reason == RETENTION_OVER and hold.code is not HoldCode.PUBLIC:
+            raise Conflict("case-held", f"{hold.words} Nothing can be destroyed for its age yet.")
+    unanswered = [hold for hold in holds if hold.id not in answered]
+    if reason == OPENED_BY_MISTAKE:
+        # Every such case is still open, so that alone is no news to anybody.
+        unanswered = [hold for hold in unanswered if hold.code is not HoldCode.CASE_OPEN]
+    if unanswered:
+        words = " ".join(dict.fromkeys(hold.words for hold in unanswered))
+        raise Conflict(
+            "holds-unanswered",
+            f"Confirm for each hold that the records must go in spite of it. {words}",
+            holds=",".join(hold.id for hold in unanswered),
+        )
 
 
 def check_destruction(reason: str, retention: Retention, *, sources: bool = False) -> None:

@@ -1,8 +1,12 @@
-"""The questions of ``shared.ports.page_facts`` over HTTP. Each raises Unavailable."""
+"""The questions of ``page_facts`` and ``case_holds`` over HTTP. Each raises Unavailable."""
+
+from datetime import date
+from typing import Any
 
 from shared.adapters.between_services.client import ServiceClient
-from shared.contracts.inner_wire import ACCESS, SENDER
+from shared.contracts.inner_wire import ACCESS, SENDER, STANDING
 from shared.domain.access.policy import Target
+from shared.ports.case_holds import CaseHold, CaseStanding, DatedStep, HoldCode
 from shared.ports.page_facts import PersonAccess, ReceivedDocument, RequestRow, Returns
 
 # Somebody is waiting for the page, which can be shown without these parts.
@@ -16,6 +20,7 @@ def find_returns(client: ServiceClient, path: str, case: str) -> Returns:
         requests = tuple(RequestRow(**row) for row in answer.pop("requests"))
         documents = tuple(ReceivedDocument(**row) for row in answer.pop("documents"))
         doubted = tuple(answer.pop("doubted_labels"))
+        answer["family_holds"] = tuple(answer["family_holds"])
         return Returns(requests=requests, documents=documents, doubted_labels=doubted, **answer)
     except (KeyError, TypeError) as error:
         raise client.unreadable() from error
@@ -37,3 +42,25 @@ def list_access(client: ServiceClient, case: str) -> tuple[PersonAccess, ...]:
         return tuple(PersonAccess(**row) for row in answer["access"])
     except (KeyError, TypeError) as error:
         raise client.unreadable() from error
+
+
+def find_standing(client: ServiceClient, case: str) -> CaseStanding:
+    """Return what holds a case's destruction, and the days that its end must follow."""
+    answer = client.json("GET", STANDING, params={"case": case}, timeout=_SECONDS)
+    try:
+        return CaseStanding(
+            holds=tuple(
+                CaseHold(hold["id"], HoldCode(hold["code"]), hold["words"])
+                for hold in answer["holds"]
+            ),
+            began_on=date.fromisoformat(answer["began_on"]),
+            last_step=_read_step(answer["last_step"]),
+            closing=answer["closing"] and _read_step(answer["closing"]),
+            has_unsent_takedown=answer["has_unsent_takedown"],
+        )
+    except (KeyError, TypeError, ValueError) as error:
+        raise client.unreadable() from error
+
+
+def _read_step(step: dict[str, Any]) -> DatedStep:
+    return DatedStep(step["called"], date.fromisoformat(step["day"]))

@@ -6,16 +6,19 @@ import pytest
 
 from services.storage.domain.retention import Rules
 from services.storage.web.retention.desk import RetentionDesk
-from tests.builders.storage.room import ACTOR, Room, context
+from shared.ports.case_holds import CaseStanding
+from tests.builders.storage.room import ACTOR, FINISHED, Room, context
 
 REFERENCE = "CSPR-2026-001"
 PAGE = "/cases/case-1/retention"
 A, B = "per-manager", "per-partner"
 
 
-def desk_of(room: Room, step: Callable[[str], None] = lambda _: None) -> RetentionDesk:
+def desk_of(
+    room: Room, step: Callable[[str], None] = lambda _: None, standing: CaseStanding = FINISHED
+) -> RetentionDesk:
     """A desk over the same stores, as after a restart."""
-    return RetentionDesk(room.fresh_vault(step), Rules(), step)
+    return RetentionDesk(room.fresh_vault(step), Rules(), lambda _case: standing, step)
 
 
 @pytest.fixture

@@ -4,7 +4,7 @@ import errno
 import json
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -20,11 +20,12 @@ from shared.adapters.database.unit_of_work import SqlUnits, sql_unit_of_work
 from shared.adapters.keyring.blobs import BlobKeyring
 from shared.adapters.keys.file import FileKeys
 from shared.contracts.envelope import Event
-from shared.contracts.events import check_body, spec
+from shared.contracts.events import check_body, choose_version, spec
 from shared.crypto.notes import NoteSigner
 from shared.domain.errors import Invalid, Unavailable
 from shared.domain.ids import new_id
 from shared.ports.blobs import BlobInfo
+from shared.ports.case_holds import CaseStanding, DatedStep
 from shared.ports.vault import Actor, ObjectContext
 from shared.service import Service
 from shared.web.settings import WebSettings
@@ -173,11 +174,12 @@ class Room:
     def hear(self, event_type: str, case: str = "case-1", **body: object) -> Event:
         """Consume an event, checked against its schema, as the runner would."""
         producer = spec(event_type, 1).producer
-        check_body(event_type, 1, producer, body)
+        version = choose_version(event_type, body)
+        check_body(event_type, version, producer, body)
         event = Event(
             id=new_id("evt"),
             type=event_type,
-            version=1,
+            version=version,
             producer=producer,
             occurred_at=self.clock.now(),
             case=case,
@@ -251,6 +253,10 @@ class Room:
         self.engine.dispose()
 
 
+FINISHED = CaseStanding((), date(1980, 1, 1), DatedStep("Became aware", date(1980, 1, 1)))
+"""What intake says of a case that nothing holds."""
+
+
 def service(room: Room, mount: str = "", **more: Any) -> tuple[Service, StorageVault]:
     """The whole service over the room's stores, and its own vault; ``more`` as ``build`` takes."""
     return build(
@@ -264,7 +270,7 @@ def service(room: Room, mount: str = "", **more: Any) -> tuple[Service, StorageV
         log_origin=ORIGIN,
         web=WebSettings(secret_key=b"k" * 32, mount=mount, rate_limit=""),
         verify=fake_verify,
-        **more,
+        **{"find_standing": lambda _case: FINISHED} | more,
     )
 
 

@@ -51,6 +51,8 @@ def test_intakes_answers_reach_storage_and_redaction_unchanged(room: Room, intak
         with pytest.raises(Invalid, match="document-missing"):
             questions.find_sender(to_intake, "doc-unknown")
         told = questions.find_returns(to_intake, RETURNS, case)
+        standing = questions.find_standing(to_intake, case)
+    assert standing == get_answers(intake.service).find_standing(case)
     storage, _vault = service(room, serve_vault=True, find_returns={case: told}.get)
     with served(storage.web) as address, connect_to_storage(address, room) as to_storage:
         relayed = questions.find_returns(to_storage, RELAYED_RETURNS, case)

@@ -5,7 +5,7 @@ from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request
 
-from services.intake.domain.cases import Case
+from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.documents.accepted import DocumentState
 from services.intake.domain.documents.uploads import UploadState
 from services.intake.domain.messages import Message
@@ -61,6 +61,7 @@ def add(pages: Blueprint, front: Front) -> None:
             "intake/requests.html",
             requests=found,
             references=references,
+            destroyed={case.id for case in cases if case.state is CaseState.DESTROYED},
             asked=asked,
             checks=checks,
         )

@@ -1,21 +1,44 @@
-"""Whether a hold keeps a copy from its audience. Every way out of intake asks ``find_hold``."""
+"""What holds a case. Sharing, publishing and destroying all ask ``list_holds``.
+
+Holds are derived from the records that stand, and never kept. Storage alone has a copy, of those
+on the family and of open requests, because it decides in a transaction of its own.
+"""
 
 from collections.abc import Sequence
+from enum import Enum, auto
 
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.deadlines.facts import ClockFact, FactKind, drop_taken_back
+from services.intake.domain.cases import Case
+from services.intake.domain.deadlines.clocks import is_over
+from services.intake.domain.deadlines.facts import (
+    INFORMATION_REQUEST_FACTS,
+    ClockFact,
+    FactKind,
+    drop_taken_back,
+)
 from services.intake.domain.deadlines.history import CaseStep, was_done
+from services.intake.domain.deadlines.information_clocks import reckon_requests
 from services.intake.domain.documents.accepted import EditionNote, OwnDocument
+from services.intake.domain.publication import Publication
 from services.intake.domain.start.earlier_steps import CONFIRMATION
-from services.intake.handlers.case_records import holding
+from services.intake.handlers.case_records import Recording, holding, unanswered, values_of
 from services.intake.handlers.deadlines import timeline
-from services.intake.review.handlers import proceedings
-from shared.domain.copies.audience import AudienceKind
+from services.intake.handlers.desk import Desk
+from services.intake.people.records import CaseMembership
+from services.intake.review.handlers.correspondence.calling_off import call_off
+from shared.domain.access.policy import Role
+from shared.domain.calendar import in_words, local_date
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.document_names import REQUEST_ANSWER
 from shared.domain.errors import Conflict
+from shared.ports.case_holds import CaseHold, HoldCode
 from shared.ports.unit_of_work import UnitOfWork
 from shared.records.restore_holds import HoldKind, find_held
 
+PROCEEDINGS, CONCLUDED = "proceedings", "concluded"
+FAMILY, PUBLICATION, BOTH, NOTHING = "family", "publication", "both", "nothing"
+"""What proceedings hold back. Whichever it is, they hold destruction until they have concluded."""
+NOT_TOLD, MAY_BE_TOLD = "family-not-told", "family-may-be-told"
 TAKEDOWN = "takedown"
 IDENTIFIES = "somebody-can-be-identified"
 
@@ -35,9 +58,139 @@ _TAKEN_DOWN = (
     "One of the documents was taken down from the public page because somebody could be "
     "identified. Upload a revised version, or have it left out."
 )
+_LIFTED_UNDER_PROCEEDINGS = "The manager lifts the hold under Parallel proceedings."
+_RUNNING = (FactKind.SIN_SENT, FactKind.LCSPR_DECIDED, FactKind.NATIONAL_REVIEW)
 
 
-def find_hold(case: str, audience: str, uow: UnitOfWork, editions: Sequence[str] = ()) -> str:
+class Act(Enum):
+    """What a hold can stop."""
+
+    SHARE_WITH_FAMILY = auto()
+    ANSWER_SUBJECT_ACCESS = auto()
+    PUBLISH = auto()
+    DESTROY = auto()
+
+
+def list_holds(
+    case: str, act: Act, uow: UnitOfWork, *, audience: str = "", desk: Desk | None = None
+) -> list[CaseHold]:
+    """Return what stands in the way of an act on this case now.
+
+    Sharing is with the relative whose ``audience`` is given, or else with the family as a whole.
+    Whether proceedings have concluded is sealed, so without a ``desk`` all hold destruction.
+    """
+    match act:
+        case Act.SHARE_WITH_FAMILY:
+            return _hold_by_proceedings(case, FAMILY, uow) + _hold_untold(case, audience, uow)
+        case Act.ANSWER_SUBJECT_ACCESS:
+            # The answer has a deadline in law, which a wish to tell him later does not move.
+            return _hold_by_proceedings(case, FAMILY, uow)
+        case Act.PUBLISH:
+            return _hold_publication(case, uow)
+        case Act.DESTROY:
+            return _hold_until_concluded(case, uow, desk) + _hold_by_review(case, uow)
+
+
+def list_holding_records(case: str, uow: UnitOfWork) -> list[CaseRecord]:
+    """Return the records from which holds come: proceedings, and who is not told yet.
+
+    Proceedings that have concluded are among them, because that answer is sealed.
+    """
+    return holding(PROCEEDINGS, case, uow) + list_not_told(case, uow)
+
+
+def list_not_told(case: str, uow: UnitOfWork, audience: str | None = None) -> list[CaseRecord]:
+    """Return the reasons for not telling that were not lifted; all, or those on one audience."""
+    records = unanswered(NOT_TOLD, MAY_BE_TOLD, case, uow)
+    if audience is None or not records:
+        return records
+    # Ended memberships count, or a new link for the same relative would be a way round.
+    people = {member.person for member in uow.find(CaseMembership, case=case, audience=audience)}
+    return [record for record in records if not record.about or record.about in people]
+
+
+def _hold_by_proceedings(case: str, what: str, uow: UnitOfWork) -> list[CaseHold]:
+    held = "anything new for the family" if what == FAMILY else "publication"
+    words = f"Parallel proceedings hold back {held}. {_LIFTED_UNDER_PROCEEDINGS}"
+    records = holding(PROCEEDINGS, case, uow, outcome=(what, BOTH))
+    return [CaseHold(record.id, HoldCode.PROCEEDINGS, words) for record in records]
+
+
+def _hold_untold(case: str, audience: str, uow: UnitOfWork) -> list[CaseHold]:
+    holds = []
+    for record in list_not_told(case, uow, audience or AudienceKind.FAMILY):
+        who = Audience.parse(audience).called if record.about else "The family"
+        words = (
+            f"{who} is not to be told yet, so nothing new reaches them but an answer to subject "
+            "access. The manager lifts the hold under Tell the family."
+        )
+        holds.append(CaseHold(record.id, HoldCode.NOT_TOLD, words))
+    return holds
+
+
+def _hold_publication(case: str, uow: UnitOfWork) -> list[CaseHold]:
+    holds = []
+    if find_held(HoldKind.PUBLICATION, uow, case=case):
+        holds.append(_make_hold(HoldCode.RESTORED, _RESTORED))
+    holds += _hold_by_proceedings(case, PUBLICATION, uow)
+    if _is_plan_without_decision(case, uow):
+        holds.append(_make_hold(HoldCode.UNDECIDED, _TAKEN_BACK))
+    elif find_unconfirmed_decision(case, uow):
+        holds.append(_make_hold(HoldCode.UNDECIDED, _UNCONFIRMED))
+    return holds
+
+
+def _hold_until_concluded(case: str, uow: UnitOfWork, desk: Desk | None) -> list[CaseHold]:
+    records = holding(PROCEEDINGS, case, uow)
+    if desk:
+        pairs = zip(records, values_of(records, desk), strict=True)
+        records = [record for record, values in pairs if values["status"] != CONCLUDED]
+    return [
+        CaseHold(
+            record.id,
+            HoldCode.PROCEEDINGS,
+            "Parallel proceedings have not ended. They were last recorded on "
+            f"{in_words(local_date(record.recorded_at))}.",
+        )
+        for record in records
+    ]
+
+
+def _hold_by_review(case: str, uow: UnitOfWork) -> list[CaseHold]:
+    holds, times = [], timeline(case, uow)
+    # A review is not finished if publication is planned again, after a takedown or a refusal.
+    decided = times.last((FactKind.NOT_PUBLISHED, FactKind.PUBLICATION_PLANNED))
+    stays_unpublished = decided is not None and decided.kind is FactKind.NOT_PUBLISHED
+    is_finished = stays_unpublished or not times.awaits_publication()
+    if not is_over(times) and not is_finished:
+        if times.first(_RUNNING):
+            words = "The review is still running: it is not finished, and the case is not closed."
+            holds.append(_make_hold(HoldCode.REVIEW_RUNNING, words))
+        else:
+            holds.append(_make_hold(HoldCode.CASE_OPEN, "The case is still open."))
+    for publication in uow.find(Publication, id=case, down_at=None):
+        words = (
+            "The review is published, and the law keeps it public until at least "
+            f"{in_words(publication.keep_until)}. Destroying the case takes it down, and the "
+            "national bodies are told."
+        )
+        holds.append(_make_hold(HoldCode.PUBLIC, words))
+    return holds
+
+
+def _make_hold(code: HoldCode, words: str) -> CaseHold:
+    """Return a hold that comes from no record. A case has at most one with each code."""
+    return CaseHold(code.value, code, words)
+
+
+def find_hold(
+    case: str,
+    audience: str,
+    uow: UnitOfWork,
+    editions: Sequence[str] = (),
+    *,
+    answers_request: bool = False,
+) -> str:
     """Why these editions, or any, may not go to an audience now, and what to do; else empty.
 
     The words are for staff. A letter that answers a request may go to the public by itself under
@@ -45,19 +198,63 @@ def find_hold(case: str, audience: str, uow: UnitOfWork, editions: Sequence[str]
     """
     kind = audience.partition(":")[0]
     if kind == AudienceKind.FAMILY:
-        return proceedings.holds(case, proceedings.FAMILY, uow)
-    if kind != AudienceKind.PUBLIC or _are_answer_letters(editions, uow):
+        act = Act.ANSWER_SUBJECT_ACCESS if answers_request else Act.SHARE_WITH_FAMILY
+    elif kind != AudienceKind.PUBLIC or _are_answer_letters(editions, uow):
         return ""
-    if editions and uow.count(
-        CaseRecord, case=case, record_kind=TAKEDOWN, holds=True, about=editions, outcome=IDENTIFIES
-    ):
+    elif editions and holding(TAKEDOWN, case, uow, about=editions, outcome=IDENTIFIES):
         return _TAKEN_DOWN
-    if find_held(HoldKind.PUBLICATION, uow, case=case):
-        return _RESTORED
-    held = proceedings.holds(case, proceedings.PUBLICATION, uow)
-    if not held and _is_plan_without_decision(case, uow):
-        return _TAKEN_BACK
-    return held or (_UNCONFIRMED if find_unconfirmed_decision(case, uow) else "")
+    else:
+        act = Act.PUBLISH
+    holds = list_holds(case, act, uow, audience=audience)
+    return holds[0].words if holds else ""
+
+
+def describe_family_holds(case: str, uow: UnitOfWork) -> list[str]:
+    """Return a sentence for each hold on what any relative gets."""
+    if not list_holding_records(case, uow):
+        return []
+    members = uow.find(CaseMembership, case=case, role=Role.FAMILY.value)
+    sentences = [
+        hold.words
+        for audience in sorted({"", *(member.audience for member in members)})
+        for hold in list_holds(case, Act.SHARE_WITH_FAMILY, uow, audience=audience)
+    ]
+    return list(dict.fromkeys(sentences))
+
+
+def announce_holds(at: Recording) -> None:
+    """Bring what follows from holds into line with the records that stand. Safe to repeat.
+
+    It sends nothing. A copy for the NSPCC that was held is sent by ``send_held_copies``.
+    """
+    announce_family_holds(at.case, at.uow)
+    announce_request_hold(at)
+    for publication in at.uow.find(Publication, id=at.case):
+        if list_holds(at.case, Act.PUBLISH, at.uow):
+            call_off(publication.edition, at)
+
+
+def announce_family_holds(case: str, uow: UnitOfWork) -> None:
+    """Tell storage which relatives' releases nothing new may join."""
+    uow.save(uow.get(Case, case))  # Of two changes at once, one must come again and see the other.
+    not_told = {record.about for record in list_not_told(case, uow)}
+    body = {
+        "held": bool(_hold_by_proceedings(case, FAMILY, uow)),
+        "nobody_told": "" in not_told,
+        "not_told": sorted(not_told - {""}),
+    }
+    uow.emit("family-hold.changed", case=case, aggregate=f"{case}.family-hold", body=body)
+
+
+def announce_request_hold(at: Recording) -> None:
+    """Tell storage whether a request for information is open, if the case ever had one."""
+    facts = at.uow.find(ClockFact, case=at.case)
+    if not any(fact.kind in INFORMATION_REQUEST_FACTS for fact in facts):
+        return
+    clocks = reckon_requests(facts, at.desk.today(), at.desk.calendar(at.uow), at.desk.uk_wide)
+    body = {"held": any(not clock.stopped_on for clock in clocks)}
+    aggregate = f"{at.case}.request-hold"
+    at.uow.emit("request-hold.changed", case=at.case, aggregate=aggregate, body=body)
 
 
 def _is_plan_without_decision(case: str, uow: UnitOfWork) -> bool:

@@ -17,23 +17,28 @@ from services.intake.domain.dispatch import UNSENT, Dispatch, DispatchState
 from services.intake.domain.next_step import Status
 from services.intake.handlers.case_records import Kind, Link, Notice, Recording, holding
 from services.intake.handlers.deadlines import clocks_of, timeline
-from services.intake.review.handlers import proceedings
 from services.intake.review.handlers.correspondence.dispatch import (
     call_off,
     dispatch,
     stand,
     went_another_way,
 )
+from services.intake.review.handlers.holds import (
+    BOTH,
+    CONCLUDED,
+    FAMILY,
+    NOTHING,
+    PROCEEDINGS,
+    PUBLICATION,
+    announce_holds,
+)
 from services.intake.review.handlers.local_review.commissioned import not_commissioned
-from services.intake.review.handlers.proceedings import BOTH, FAMILY, NOTHING, PUBLICATION
-from services.intake.review.handlers.publication.publishing import stop_unsent_copy
 from shared.domain.access.policy import Action, Role
 from shared.domain.calendar import add_months, local_date
 from shared.domain.organisations.bodies import Body
 
 _DELAY = "delay-notice"
 _MONTHS_TO_THE_NEXT = 3
-_CONCLUDED = "concluded"
 
 
 def _in_words(day: date) -> str:
@@ -41,17 +46,12 @@ def _in_words(day: date) -> str:
 
 
 def _concluded_holds_nothing(values: Values, _: Recording) -> None:
-    if values["status"] == _CONCLUDED and values["holds"] != NOTHING:
+    if values["status"] == CONCLUDED and values["holds"] != NOTHING:
         raise WrongFields({"holds": "Proceedings that have concluded cannot hold anything back"})
 
 
-def _apply_holds(_record: CaseRecord, _values: Values, at: Recording) -> None:
-    proceedings.tell_storage(at.case, at.uow)
-    stop_unsent_copy(at)
-
-
 def _holding_back(at: Recording) -> Status:
-    found = holding(proceedings.PROCEEDINGS, at.case, at.uow)
+    found = holding(PROCEEDINGS, at.case, at.uow)
     if any(one.outcome != NOTHING for one in found):
         return Status.WAITING
     return Status.DONE if found else Status.IF_NEEDED
@@ -158,11 +158,12 @@ def _all_gone(at: Recording) -> Status:
 
 KINDS = (
     Kind(
-        proceedings.PROCEEDINGS,
+        PROCEEDINGS,
         "Parallel proceedings",
         "A trial, an inquest or a family court case can hold back publication, or anything new "
         "for the family. Relatives keep what they have and are not told why. To lift a hold, "
-        "change its entry. A hold does not pause the six months: send a delay notice.",
+        "change its entry. A hold does not pause the six months: send a delay notice. Until they "
+        "have concluded, proceedings also hold the destruction of the case's records.",
         (
             Field(
                 "type",
@@ -190,7 +191,7 @@ KINDS = (
                 options=(
                     ("ongoing", "Ongoing"),
                     ("adjourned", "Adjourned"),
-                    (_CONCLUDED, "Concluded"),
+                    (CONCLUDED, "Concluded"),
                 ),
             ),
             Field(
@@ -223,7 +224,7 @@ KINDS = (
         again="Add other proceedings",
         outcome="holds",
         check=_concluded_holds_nothing,
-        then=_apply_holds,
+        then=lambda _record, _values, at: announce_holds(at),
         section="publication",
         order=10,
         status=_holding_back,

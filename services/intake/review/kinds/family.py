@@ -1,11 +1,18 @@
-"""Why a relative, or the whole family, is not told yet; and when to look at that again."""
+"""The hold on a relative, or the whole family, who is not to be told yet; and its lifting."""
 
 from dataclasses import replace
 from datetime import date
 
-from services.intake.domain.case_records import Field, FieldType, Values, WrongFields
+from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
 from services.intake.handlers.case_records import Kind, Notice, Recording
-from services.intake.review.handlers.family.letters import NOT_TOLD, relatives_of
+from services.intake.people.handlers.directory import names_of
+from services.intake.review.handlers.family.letters import relatives_of
+from services.intake.review.handlers.holds import (
+    MAY_BE_TOLD,
+    NOT_TOLD,
+    announce_holds,
+    list_not_told,
+)
 from shared.domain.access.policy import Action, Role
 
 _FAMILY = "family"
@@ -16,6 +23,7 @@ _WHO = Field(
     "Choose who is not to be told yet",
     options=((_FAMILY, "The whole family"),),
 )
+_WHO_NOW = replace(_WHO, label="Who can be told now?", missing="Choose who can be told now")
 _REST = (
     Field(
         "reason",
@@ -34,13 +42,46 @@ _REST = (
 )
 
 
-def _asks(at: Recording) -> tuple[Field, ...]:
-    people = {
-        person: f"{name} ({one.label})"
-        for one in relatives_of(at)
-        for person, name in one.people.items()
+def _list_relatives(at: Recording) -> dict[str, str]:
+    return {
+        person: f"{name} ({relative.label})"
+        for relative in relatives_of(at)
+        for person, name in relative.people.items()
     }
-    return (replace(_WHO, options=(*_WHO.options, *people.items())), *_REST)
+
+
+def _asks(at: Recording) -> tuple[Field, ...]:
+    return (replace(_WHO, options=(*_WHO.options, *_list_relatives(at).items())), *_REST)
+
+
+def _ask_who_now(at: Recording) -> tuple[Field, ...]:
+    """Offer everybody who was ever held. One whose link has ended still holds his place."""
+    records = at.uow.find(CaseRecord, case=at.case, record_kind=NOT_TOLD)
+    people = {record.about for record in records} - {""}
+    names = names_of(people, uow=at.uow, vault=at.desk.vault) | _list_relatives(at)
+    options = [(person, name) for person, name in names.items() if person in people]
+    return (replace(_WHO_NOW, options=(*_WHO.options, *options)),)
+
+
+def _get_person(values: Values, _: Recording) -> str:
+    return "" if values["who"] == _FAMILY else str(values["who"])
+
+
+def _find_lifted(values: Values, at: Recording) -> str:
+    """Return the id of the reason that is lifted, so that a later reason holds again."""
+    for record in list_not_told(at.case, at.uow):
+        if record.about == _get_person(values, at):
+            return record.id
+    raise WrongFields({"who": "There is no such hold. Choose one that Tell the family shows"})
+
+
+def _is_due_again(at: Recording) -> bool:
+    days = [record.due_on for record in list_not_told(at.case, at.uow) if record.due_on]
+    return any(day <= at.desk.today() for day in days)
+
+
+def _announce(_record: CaseRecord, _values: Values, at: Recording) -> None:
+    announce_holds(at)
 
 
 def _check(values: Values, at: Recording) -> None:
@@ -53,17 +94,36 @@ KINDS = (
         NOT_TOLD,
         "Why the family is not told yet",
         "The family should be told what was decided and why. If that must wait, record the "
-        "reason. The manager is reminded on the date that you give.",
+        "reason. They keep what they have, but get nothing new except an answer to subject access, "
+        "until the manager lifts the hold. The manager is reminded on the date that you give.",
         (_WHO, *_REST),
         writes=Action.REVIEW_WRITE,
         reads=Action.REVIEW_WRITE,
         button="Save the reason",
-        done="The reason is saved. A reminder will come on that date.",
+        done="The hold is set. A reminder will come on that date.",
         due="again",
         reminds=Notice("family-not-told", (Role.MANAGER,)),
+        reminds_while=_is_due_again,
         asks=_asks,
-        about=lambda values, _: "" if values["who"] == _FAMILY else values["who"],
+        about=_get_person,
         check=_check,
+        then=_announce,
+        shown_on="/family",
+    ),
+    Kind(
+        MAY_BE_TOLD,
+        "Lift the hold on telling the family",
+        "They can at once read every letter and document that was approved for them meanwhile, "
+        "and are emailed about it. Withdraw anything that is out of date first.",
+        (_WHO_NOW,),
+        writes=Action.CASE_MANAGE,
+        reads=Action.REVIEW_WRITE,
+        button="Lift the hold",
+        done="The hold is lifted.",
+        asks=_ask_who_now,
+        about=_find_lifted,
+        barred=lambda at: "" if list_not_told(at.case, at.uow) else "Nobody is held as not told.",
+        then=_announce,
         shown_on="/family",
     ),
 )

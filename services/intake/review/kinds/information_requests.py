@@ -12,6 +12,7 @@ from services.intake.domain.deadlines.facts import FactKind
 from services.intake.handlers.case_records import TO, Kind, Notice, Recording
 from services.intake.handlers.deadlines import NewFact, record_fact
 from services.intake.handlers.doubted_children import list_offered_labels
+from services.intake.review.handlers.holds import announce_request_hold
 from services.intake.review.handlers.information_requests.answers import (
     NEITHER,
     NOT_AUTHORITY,
@@ -95,10 +96,7 @@ def _update_clock(record: CaseRecord, values: Values, at: Recording) -> None:
             given = NewFact(fact, start_of_day(date.fromisoformat(day)), evidence=record.about)
             record_fact(at.case, given, by=at.by, uow=at.uow, desk=at.desk)
     if record.record_kind in {SUBJECT_ACCESS, FOI, CLOSURE}:
-        body = {"held": any(not one.stopped_on for one in reckon_clocks(at).values())}
-        at.uow.emit(
-            "request-hold.changed", case=at.case, aggregate=f"{at.case}.request-hold", body=body
-        )
+        announce_request_hold(at)
     if record.record_kind in {SUBJECT_ACCESS, CLOSURE}:
         announce_case(at)
 

@@ -433,8 +433,8 @@ KINDS = (
     Kind(
         TAKEDOWN,
         "Take the review down in an emergency",
-        "It leaves the public page at once. The Panel, the Department for Education and the NSPCC "
-        "are told. Copies that people have already saved stay with them.",
+        "It leaves the public page at once. The Panel, the Department for Education, Ofsted and "
+        "the NSPCC are told. Copies that people have already saved stay with them.",
         (
             Field(
                 "why",

@@ -17,13 +17,14 @@ from services.intake.handlers.case_records import Kind, Link, Recording, add_rec
 from services.intake.notices import send_notice
 from services.intake.people.domain import clean_name
 from services.intake.review.handlers.family import taking_part
-from services.intake.review.handlers.family.letters import reasons_of, relatives_of
+from services.intake.review.handlers.family.letters import relatives_of
 from services.intake.review.handlers.family.taking_part import (
     ADD,
     REMOVE,
     participant,
     participants,
 )
+from services.intake.review.handlers.holds import list_not_told
 from services.intake.review.handlers.local_review.commissioned import not_commissioned
 from shared.domain.access.policy import Action, Role
 from shared.domain.errors import Invalid
@@ -89,9 +90,9 @@ def _step(
 
 
 def _may_be_invited(values: Values, at: Recording) -> None:
-    if not {"", values["who"]}.isdisjoint(reasons_of(at)):
+    if list_not_told(at.case, at.uow, participant(values["who"], at).audience):
         raise WrongFields(
-            {"who": "It is on record that they are not to be told yet. Send their letter first"}
+            {"who": "It is on record that they are not to be told yet. Lift that hold first"}
         )
 
 

@@ -1,4 +1,4 @@
-"""Holds on what joins a relative's release: for parallel proceedings, and for health records."""
+"""Holds on what joins a relative's release: proceedings, not told yet, and health records."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -19,7 +19,9 @@ from shared.web.titles import titles_of
 
 def on_family_hold_changed(event: Event, uow: UnitOfWork, log: Log, clock: Clock) -> None:
     """The newest word counts. Relatives hear only that documents are ready, once they are."""
-    heard = FamilyHold(event.case, event.body["held"], event.sequence)
+    body = event.body
+    not_told = tuple(body.get("not_told", ()))
+    heard = FamilyHold(event.case, body["held"], event.sequence, body.get("nobody_told"), not_told)
     known = uow.find(FamilyHold, id=heard.id)
     if not known:
         uow.add(heard)
@@ -27,8 +29,8 @@ def on_family_hold_changed(event: Event, uow: UnitOfWork, log: Log, clock: Clock
         uow.save(heard)
     else:
         return
-    if heard.held != any(one.held for one in known):
-        kind = "family-hold.set" if heard.held else "family-hold.lifted"
+    if heard.holds_anybody != any(hold.holds_anybody for hold in known):
+        kind = "family-hold.set" if heard.holds_anybody else "family-hold.lifted"
         log.append(uow, LogEntry(new_id("log"), kind, event.case, {"actor": STORAGE}))
     _settle_family(event.case, uow, log, clock)
 

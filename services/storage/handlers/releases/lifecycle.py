@@ -41,11 +41,13 @@ from services.storage.sealing.copy_waits import find_waits
 from services.storage.transparency.log import Log
 from services.storage.transparency.release_entries import log_release, recall_one
 from shared.domain.copies.audience import AudienceKind
+from shared.domain.document_names import FAMILY_LETTER, REQUEST_ANSWER
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.web.access.projection import MembershipFact
+from shared.web.titles import titles_of
 
 
 def settle(
@@ -114,9 +116,40 @@ def _unless_held(
     if not is_family(audience):
         return wanted
     wanted = leave_out_health_records(case, audience, wanted, items, uow, now)
-    if not uow.count(FamilyHold, id=case, held=True):
-        return wanted
-    return [one for one in wanted if one.id in had]
+    for hold in uow.find(FamilyHold, id=case):
+        if hold.held:
+            return [edition for edition in wanted if edition.id in had]
+        if _is_not_told(hold, audience, uow):
+            allowed = had | _find_answers(wanted, uow)
+            return [edition for edition in wanted if edition.id in allowed]
+    return wanted
+
+
+def _is_not_told(hold: FamilyHold, audience: str, uow: UnitOfWork) -> bool:
+    """Return whether anybody who has or had this place in the family is not to be told yet.
+
+    So the hold covers his advocate too, and a new link that is made for him.
+    """
+    if hold.nobody_told:
+        return True
+    people = hold.not_told or ()
+    return bool(
+        people and uow.count(MembershipFact, case=hold.id, audience=audience, person=people)
+    )
+
+
+def _find_answers(editions: Sequence[EditionFact], uow: UnitOfWork) -> set[str]:
+    """Return the ids of those that answer a subject access request, which has its own deadline."""
+    titles = titles_of({edition.document for edition in editions}, uow)
+    answers = set()
+    for edition in editions:
+        title = titles[edition.document]
+        # Any copy that is approved during his request counts as made for it. But the letter that
+        # tells him of the review is the very thing that is held, and so is what may yet be one.
+        may_be_letter = title.purpose == FAMILY_LETTER or not title.reference
+        if title.purpose == REQUEST_ANSWER or (edition.answers_request and not may_be_letter):
+            answers.add(edition.id)
+    return answers
 
 
 def _wanted(case: str, audience: str, uow: UnitOfWork, document: str = "") -> list[EditionFact]:

@@ -3,6 +3,7 @@
 from datetime import date
 
 from services.storage.domain.records import CaseEnd, PublicationFact
+from services.storage.domain.retention import PUBLISHER
 from services.storage.handlers.retention.lifecycle import record_end
 from services.storage.transparency.log import Log
 from shared.contracts.envelope import Event
@@ -15,4 +16,4 @@ def on_review_published(event: Event, uow: UnitOfWork, log: Log) -> None:
         return
     uow.add(PublicationFact(event.case, date.fromisoformat(event.body["keep_until"])))
     day = date.fromisoformat(event.body["published_on"])
-    record_end(CaseEnd(event.case, "published", day, event.producer), day, uow=uow, log=log)
+    record_end(CaseEnd(event.case, "published", day, PUBLISHER), day, uow=uow, log=log)

@@ -8,6 +8,7 @@ from flask_smorest import Blueprint
 
 from services.storage.web.retention.desk import CaseView, RetentionDesk
 from services.storage.web.retention.forms import (
+    CaseHoldSchema,
     ConfirmSchema,
     EndSchema,
     HoldSchema,
@@ -15,9 +16,11 @@ from services.storage.web.retention.forms import (
     ProposalSchema,
     ProposeSchema,
     RetentionSchema,
+    TakeBackEndSchema,
 )
 from services.storage.web.retention.pages import sees, target_of
 from shared.domain.access.policy import Action
+from shared.ports.case_holds import CaseHold
 from shared.web.access.guard import guarded, identity
 from shared.web.downloads import download
 
@@ -56,6 +59,14 @@ def _keeping(api: Any, desk: RetentionDesk) -> None:
         day: date = sent["ended_on"]
         desk.record_end(case, sent["event"], day, identity().actor)
 
+    @api.post("/cases/<case>/retention/end/take-back")
+    @guarded(Action.RETENTION_MANAGE, target)
+    @api.arguments(TakeBackEndSchema)
+    @api.response(204)
+    def take_back_end(sent: dict[str, str], case: str) -> None:
+        """Take back an end that a person recorded."""
+        desk.take_back_end(case, sent["reason"], identity().actor)
+
     @api.put("/cases/<case>/retention/hold")
     @guarded(Action.RETENTION_MANAGE, target)
     @api.arguments(HoldSchema)
@@ -76,16 +87,23 @@ def _keeping(api: Any, desk: RetentionDesk) -> None:
 def _destroying(api: Any, desk: RetentionDesk) -> None:
     target = target_of(desk)
 
+    @api.get("/cases/<case>/destruction/holds")
+    @guarded(Action.DESTRUCTION_CONFIRM, target)
+    @api.response(200, CaseHoldSchema(many=True))
+    def list_destruction_holds(case: str) -> list[CaseHold]:
+        """The holds that whoever proposes or confirms a destruction has to answer."""
+        return [] if desk.case(case).destroyed else list(desk.find_standing(case).holds)
+
     @api.post("/cases/<case>/destruction")
     @guarded(Action.RETENTION_MANAGE, target)
     @api.arguments(ProposeSchema)
     @api.response(201, RetentionSchema)
-    def propose_destruction(sent: dict[str, str], case: str) -> CaseView:
+    def propose_destruction(sent: dict[str, Any], case: str) -> CaseView:
         """Propose to destroy a case, or its source documents alone.
 
         Nothing happens until another person confirms it.
         """
-        desk.propose(case, sent["reason"], identity().actor, sent["part"])
+        desk.propose(case, sent["reason"], identity().actor, sent["part"], sent["answered"])
         return desk.case(case)
 
     @api.post("/cases/<case>/destruction/withdraw")
@@ -100,9 +118,13 @@ def _destroying(api: Any, desk: RetentionDesk) -> None:
     @guarded(Action.DESTRUCTION_CONFIRM, target)
     @api.arguments(ConfirmSchema)
     @api.response(200, RetentionSchema)
-    def confirm_destruction(sent: dict[str, str], case: str) -> CaseView:
-        """Confirm as the second person: what was proposed is destroyed for good."""
-        desk.confirm(case, sent["proposal"], sent["reference"], identity().actor)
+    def confirm_destruction(sent: dict[str, Any], case: str) -> CaseView:
+        """Confirm as the second person: what was proposed is destroyed for good.
+
+        A published review is taken down first. The state is ``confirmed`` until the national
+        bodies have been told.
+        """
+        desk.confirm(case, sent["proposal"], sent["reference"], identity().actor, sent["answered"])
         return desk.case(case)
 
     @api.get("/cases/<case>/destruction/certificate")

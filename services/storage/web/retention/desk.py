@@ -1,7 +1,7 @@
 """What the pages and the API of retention work with, and the forms that both take."""
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
@@ -22,6 +22,8 @@ from services.storage.domain.retention import (
     PARTS,
     Retention,
     Rules,
+    check_end,
+    check_end_follows,
 )
 from services.storage.handlers.retention import lifecycle as retention
 from services.storage.sealing.custody import Step, no_step
@@ -29,6 +31,7 @@ from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.destruction_certificate import entry_of
 from shared.domain.access.policy import Target
 from shared.domain.errors import Conflict, Invalid, Unavailable
+from shared.ports.case_holds import FindStanding
 from shared.ports.unit_of_work import UnitOfWork
 
 _LONDON = ZoneInfo("Europe/London")
@@ -98,6 +101,7 @@ class RetentionDesk:
 
     vault: StorageVault
     rules: Rules
+    find_standing: FindStanding
     step: Step = no_step
     _away: dict[str, tuple[str, ...]] = field(default_factory=dict)
 
@@ -119,11 +123,25 @@ class RetentionDesk:
         """One case; raises Invalid ``case-fact-missing``."""
         return self.vault.turns.read(lambda uow: self._view(uow.get(CaseFact, case), uow))
 
+    def is_destroyed(self, case: str) -> bool:
+        """Whether a case's keys are gone, or going."""
+        gone = (KeyState.DESTROYING, KeyState.DESTROYED)
+        return self.vault.turns.read(lambda uow: uow.count(CaseKey, id=case, state=gone)) > 0
+
     def record_end(self, case: str, event: str, ended_on: date, actor: str) -> None:
-        """Record how and when a case ended; see ``retention.record_end``."""
+        """Record how and when a case ended; raises as ``check_end`` and ``check_end_follows``."""
         end, today = CaseEnd(case, event, ended_on, actor), self.today()
+        check_end(end, today)
+        check_end_follows(end, self.find_standing(case))
         self.vault.turns.write(
             lambda uow: retention.record_end(end, today, uow=uow, log=self.vault.on_log)
+        )
+
+    def take_back_end(self, case: str, reason: str, actor: str) -> None:
+        """Take back the end that a person recorded; see ``retention.take_back_end``."""
+        on_log = self.vault.on_log
+        self.vault.turns.write(
+            lambda uow: retention.take_back_end(case, reason, actor, uow=uow, log=on_log)
         )
 
     def hold(self, case: str, reason: str, actor: str, *, held: bool) -> None:
@@ -133,13 +151,16 @@ class RetentionDesk:
         self.vault.hold_case(case, actor, held=held, reason=reason)
         self.vault.turns.write(lambda uow: retention.stop(case, uow=uow, log=self.vault.on_log))
 
-    def propose(self, case: str, reason: str, actor: str, part: str = "case") -> None:
+    def propose(
+        self, case: str, reason: str, actor: str, part: str = "case", answered: Collection[str] = ()
+    ) -> None:
         """Propose to destroy a part of a case, one of ``PARTS``; see ``retention.propose``."""
         on_log, clock, today = self.vault.on_log, self.vault.clock, self.today()
         key_set = _part(case, part)
+        answers = retention.Answers(self.find_standing(case), answered)
         self.vault.turns.write(
             lambda uow: retention.propose(
-                key_set, reason, actor, self.rules, today, uow=uow, log=on_log, clock=clock
+                key_set, reason, actor, answers, self.rules, today, uow=uow, log=on_log, clock=clock
             )
         )
 
@@ -150,7 +171,9 @@ class RetentionDesk:
             lambda uow: retention.withdraw(case, proposal, actor, uow=uow, log=on_log)
         )
 
-    def confirm(self, case: str, proposal: str, reference: str, actor: str) -> None:
+    def confirm(
+        self, case: str, proposal: str, reference: str, actor: str, answered: Collection[str] = ()
+    ) -> None:
         """Confirm as the second person, who typed the case's reference, and destroy it.
 
         Raises Invalid ``destruction-reference``, and as ``retention.confirm`` does. Once it is
@@ -159,9 +182,10 @@ class RetentionDesk:
         if reference.strip() != self.case(case).reference:
             raise Invalid("destruction-reference", "Type the reference of this case exactly.")
         on_log, clock, today = self.vault.on_log, self.vault.clock, self.today()
+        answers = retention.Answers(self.find_standing(case), answered)
         key_set = self.vault.turns.write(
             lambda uow: retention.confirm(
-                case, proposal, actor, self.rules, today, uow=uow, log=on_log, clock=clock
+                case, proposal, actor, answers, self.rules, today, uow=uow, log=on_log, clock=clock
             )
         )
         self.step("confirm:recorded")
@@ -195,6 +219,8 @@ class RetentionDesk:
 
     def _advance(self, one: CaseDestruction) -> None:
         case, on_log = case_of(one.id), self.vault.on_log
+        if self._must_not_begin(one):
+            return
         destroy = self.vault.destroy_sources if is_sources(one.id) else self.vault.destroy_case
         try:
             self._away[one.id] = destroy(case, one.proposed_by, one.confirmed_by)
@@ -206,6 +232,20 @@ class RetentionDesk:
         self.step("confirm:erased")
         self.vault.turns.write(lambda uow: retention.settle(one.id, uow=uow, log=on_log))
         self.step("confirm:settled")
+
+    def _must_not_begin(self, destruction: CaseDestruction) -> bool:
+        """Ask intake once more before the keys go. Once they are going, nothing can stop it."""
+        key_set, on_log = destruction.id, self.vault.on_log
+        if (
+            self.vault.turns.read(lambda uow: uow.get(CaseKey, key_set)).state
+            is not KeyState.ACTIVE
+        ):
+            return False
+        now = self.find_standing(case_of(key_set))
+        is_stopped = self.vault.turns.write(
+            lambda uow: retention.stop_if_held(key_set, now, uow=uow, log=on_log)
+        )
+        return is_stopped or retention.awaits_takedown(key_set, now)
 
     def _view(self, fact: CaseFact, uow: UnitOfWork) -> CaseView:
         keys = uow.find(CaseKey, id=fact.id)

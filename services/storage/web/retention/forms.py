@@ -11,6 +11,7 @@ from services.storage.domain.retention import (
     HOLD_REASONS,
     LIFT_REASONS,
     PARTS,
+    TAKE_BACK_REASONS,
 )
 from services.storage.web.schemas import make_date_field
 from shared.domain.errors import Invalid
@@ -21,6 +22,15 @@ def _choice(choices: dict[str, str], message: str) -> fields.String:
         required=True,
         validate=validate.OneOf(list(choices), error=message),
         error_messages={"required": message},
+    )
+
+
+def _hold_ids() -> fields.List[str]:
+    return fields.List(
+        fields.String(validate=validate.Length(max=80)),
+        load_default=list,
+        validate=validate.Length(max=500),
+        metadata={"description": "The id of each hold in spite of which the records must go."},
     )
 
 
@@ -40,6 +50,20 @@ class EndSchema(Schema):
     ended_on = fields.Date(required=True)
 
 
+class TakeBackEndSchema(Schema):
+    """Why the end of a case is taken back."""
+
+    reason = _choice(TAKE_BACK_REASONS, "Choose why the end is taken back.")
+
+
+class CaseHoldSchema(Schema):
+    """A hold on destruction. ``public`` does not concern the source documents alone."""
+
+    id = fields.String()
+    code = fields.String()
+    words = fields.String()
+
+
 class HoldSchema(Schema):
     """Why a legal hold is set."""
 
@@ -57,6 +81,7 @@ class ProposeSchema(Schema):
 
     reason = _choice(DESTRUCTION_REASONS, "Choose why it should be destroyed.")
     part = fields.String(load_default="case", validate=validate.OneOf(list(PARTS)))
+    answered = _hold_ids()
 
 
 class ProposalSchema(Schema):
@@ -73,6 +98,7 @@ class ConfirmSchema(ProposalSchema):
         validate=validate.Length(1, 80, error="Type the reference of this case."),
         error_messages={"required": "Type the reference of this case."},
     )
+    answered = _hold_ids()
 
 
 class DestructionSchema(Schema):

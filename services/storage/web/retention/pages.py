@@ -12,8 +12,13 @@ from services.storage.domain.retention import (
     EVENTS,
     HOLD_REASONS,
     LIFT_REASONS,
+    PUBLISHER,
+    TAKE_BACK_REASONS,
+    describe_impossible_end,
+    list_holds,
 )
-from services.storage.web.retention.desk import RetentionDesk
+from services.storage.handlers.retention.lifecycle import awaits_takedown
+from services.storage.web.retention.desk import CaseView, RetentionDesk
 from services.storage.web.retention.forms import (
     ConfirmSchema,
     EndForm,
@@ -21,10 +26,11 @@ from services.storage.web.retention.forms import (
     LiftSchema,
     ProposalSchema,
     ProposeSchema,
+    TakeBackEndSchema,
     day_of,
 )
 from shared.domain.access.policy import Action, Target
-from shared.domain.errors import Conflict, Invalid, Refused
+from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
 from shared.web.access.guard import guarded, identity, may
 from shared.web.downloads import download
 from shared.web.pages.forms import read_form
@@ -35,6 +41,7 @@ _CALLED = {
     "events": EVENTS,
     "hold_reasons": HOLD_REASONS,
     "lift_reasons": LIFT_REASONS,
+    "take_back_reasons": TAKE_BACK_REASONS,
     "destruction_reasons": DESTRUCTION_REASONS,
 }
 
@@ -91,6 +98,15 @@ def _keeping(pages: Blueprint, desk: RetentionDesk) -> None:
 
         return _take(desk, case, EndForm(), work, "day", "The end of the case is recorded.")
 
+    @pages.post("/cases/<case>/retention/end/take-back")
+    @guarded(Action.RETENTION_MANAGE, target_of(desk))
+    def take_back_end(case: str) -> Answer:
+        def work(values: dict[str, Any]) -> None:
+            desk.take_back_end(case, values["reason"], identity().actor)
+
+        said = "The end of the case is taken back."
+        return _take(desk, case, TakeBackEndSchema(), work, "back", said)
+
     @pages.post("/cases/<case>/retention/hold")
     @guarded(Action.RETENTION_MANAGE, target_of(desk))
     def hold(case: str) -> Answer:
@@ -114,7 +130,9 @@ def _destroying(pages: Blueprint, desk: RetentionDesk) -> None:
     @guarded(Action.RETENTION_MANAGE, target_of(desk))
     def propose(case: str) -> Answer:
         def work(values: dict[str, Any]) -> None:
-            desk.propose(case, values["reason"], identity().actor, values["part"])
+            desk.propose(
+                case, values["reason"], identity().actor, values["part"], values["answered"]
+            )
 
         said = "Your proposal is saved. Nothing is destroyed until another person confirms it."
         place = "sources" if request.form.get("part") == "sources" else "destroy"
@@ -132,7 +150,9 @@ def _destroying(pages: Blueprint, desk: RetentionDesk) -> None:
     @guarded(Action.DESTRUCTION_CONFIRM, target_of(desk))
     def confirm(case: str) -> Answer:
         def work(values: dict[str, Any]) -> None:
-            desk.confirm(case, values["proposal"], values["reference"], identity().actor)
+            desk.confirm(
+                case, values["proposal"], values["reference"], identity().actor, values["answered"]
+            )
 
         return _take(desk, case, ConfirmSchema(), work, "reference", "Confirmed.")
 
@@ -148,7 +168,7 @@ def _take(
     """Do what a form asks, or show the page again with what is wrong, at ``place`` of the form."""
     form = read_form(schema)
     if not form.ok:
-        named = place in {"destroy", "sources"}  # two forms of the page have a "reason"
+        named = place in {"destroy", "sources", "back"}  # several forms of the page have a "reason"
         errors = {place if named else name: text for name, text in form.errors.items()}
         return _page(desk, case, errors, form.typed), 422
     try:
@@ -156,6 +176,8 @@ def _take(
     except (Invalid, Conflict, Refused) as error:
         if error.code.endswith("-missing"):
             raise
+        if error.code == "holds-unanswered":
+            place = f"{place}-holds"
         return _page(desk, case, {place: error.message}, form.typed), _STATUS[error.family]
     flash(said, "success")
     return redirect(url_for("retention.case_page", case=case), 303)
@@ -167,10 +189,11 @@ def _page(
     errors: Mapping[str, str] | None = None,
     typed: Mapping[str, Any] | None = None,
 ) -> str:
-    about = Target(case=case)
+    about, view = Target(case=case), desk.case(case)
     return render_template(
         "library/retention.html",
-        view=desk.case(case),
+        view=view,
+        may_take_back=view.ended is not None and view.ended.recorded_by != PUBLISHER,
         rules=desk.rules,
         manages=may(Action.RETENTION_MANAGE, about),
         confirms=may(Action.DESTRUCTION_CONFIRM, about),
@@ -179,5 +202,24 @@ def _page(
         back=url_for("retention.cases"),
         errors=errors or {},
         typed=typed or {},
+        **_describe_standing(desk, view),
         **_CALLED,
     )
+
+
+def _describe_standing(desk: RetentionDesk, view: CaseView) -> dict[str, Any]:
+    """Return what intake says of the case. Without it, the page offers only the legal hold."""
+    if view.destroyed:
+        return {}
+    try:
+        standing = desk.find_standing(view.case)
+    except Unavailable:
+        return {"is_unchecked": True}
+    return {
+        "holds": {
+            "case": list_holds(standing, sources=False),
+            "sources": list_holds(standing, sources=True),
+        },
+        "impossible_end": describe_impossible_end(view.ended, standing),
+        "awaits_takedown": view.state == "confirmed" and awaits_takedown(view.case, standing),
+    }

@@ -47,7 +47,7 @@ def test_a_letter_that_events_have_overtaken_is_pointed_out(site) -> None:
     assert "sent before the decision was signed" in site.page()
     assert "the letter says that they have not" in site.send_letter(FATHER).text
     site.not_yet("family")
-    assert site.page().count("the manager must withdraw it") == 1
+    assert site.page().count("until the manager lifts the hold") == 1
     site.manager.send(f"/documents/{document.id}/withdraw", {"reason": "wrong-document"})
     assert "Withdrawn" in site.page()
     assert "the manager must withdraw it" not in site.page()
@@ -101,16 +101,35 @@ def test_the_reason_for_not_telling_has_a_date_on_which_a_reminder_comes(site) -
     assert site.notices() == [("family-not-told", [Role.MANAGER])]
 
 
-def test_a_reason_ends_when_those_whom_it_is_about_have_their_letters(site) -> None:
-    """That for the whole family holds until the last of them has one."""
+def test_a_reason_ends_only_when_the_manager_lifts_it(site) -> None:
+    """Sending a letter lifts nothing. Storage hears who is held, and no reminder follows."""
     site.not_yet("family", reason="Too soon")
     site.not_yet(MOTHER)
     site.send_letter(MOTHER)
-    assert "The police ask for time" not in site.page()
-    assert "Too soon" in site.page()
     site.send_letter(FATHER)
+    assert "The police ask for time" in site.page()
+    assert "Too soon" in site.page()
+    for who in ("family", MOTHER):
+        site.manager.send(f"/cases/{site.case}/family-may-be-told", {"who": who})
+    assert "Not told yet" not in site.page()
+    told = [event.body for event in site.events("family-hold.changed")]
+    assert [(body["nobody_told"], body["not_told"]) for body in told] == [
+        (True, []),
+        (True, [MOTHER]),
+        (False, [MOTHER]),
+        (False, []),
+    ]
     site.remind(days=30)
     assert not site.notices()
+
+
+def test_storage_hears_of_a_reason_that_an_earlier_release_stored(site) -> None:
+    """No new record is needed."""
+    site.not_yet(FATHER)
+    next(tick for tick in site.service.ticks if tick.name == "intake.announce-not-told").run()
+    assert [event.body["not_told"] for event in site.events("family-hold.changed")] == [
+        [FATHER]
+    ] * 2
 
 
 def test_a_translators_file_goes_as_the_letter_with_its_language(site) -> None:

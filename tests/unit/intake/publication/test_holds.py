@@ -4,6 +4,7 @@ import pytest
 
 from services.intake.domain.dispatch import UNSENT, Dispatch
 from services.intake.handlers.case_records import Recording
+from services.intake.pages.page_answers import get_answers
 from services.intake.review.handlers.correspondence.dispatch import dispatch
 from shared.domain.errors import Conflict, Refused
 from shared.domain.organisations.bodies import Body
@@ -72,6 +73,23 @@ def test_lifting_the_hold_opens_the_answer_and_the_public_page_again(at):
     assert at.public.get("/public/reviews/2027-1/download").data == FIRST
 
 
+def test_the_nspccs_copy_goes_once_when_the_hold_is_lifted(at):
+    """The hold only made it wait."""
+    held = at.adds("proceedings", TRIAL)
+    at.clock.move(days=1)
+    at.adds("proceedings", VERDICT | {"replaces": held})
+    at.sweep()
+    at.sweep()
+    [waiting] = at.find(Dispatch, state=UNSENT)
+    assert (waiting.body, waiting.editions) == (Body.NSPCC, (at.edition,))
+
+
+def test_every_body_that_was_sent_the_report_is_told_of_its_takedown(at):
+    """Ofsted had a copy before publication."""
+    at.adds("takedown", BLOG)
+    assert {body for body, _ in at.mailed("taken-down")} == set(Body)
+
+
 def test_a_hold_for_the_family_alone_stops_nothing_for_the_public(at):
     """Each hold covers its own audience."""
     at.adds("proceedings", TRIAL | {"holds": "family"})
@@ -91,3 +109,32 @@ def test_the_public_download_ends_within_a_minute_of_the_vaults_refusal(at, monk
     monkeypatch.setattr(at.vault, "read", refuse)
     at.clock.move(minutes=1)
     assert at.public.get(address).status_code == 404
+
+
+def test_a_review_comes_down_before_its_case_is_destroyed(at):
+    """Storage hears that it is public, and then that the notices have yet to go."""
+    find_standing = get_answers(at.service).find_standing
+    [public] = find_standing(at.case).holds
+    assert "until at least Friday 7 April 2028" in public.words
+    at.tell("destruction.changed", proposal="d-1", part="sources", state="confirmed", actor=MANAGER)
+    assert at.listed()
+    at.tell("destruction.changed", proposal="d-2", part="case", state="confirmed", actor=MANAGER)
+    standing = find_standing(at.case)
+    assert (standing.holds, standing.has_unsent_takedown) == ((), True)
+    assert "Reason: Destruction of the case" in at.words("taken-down")
+    at.deliver()
+    assert not find_standing(at.case).has_unsent_takedown
+    at.tell("case.destroyed", key="key-1")
+    assert "Destruction of the case" in at.manager.get(f"/cases/{at.case}/publishing").text
+
+
+def test_proceedings_hold_destruction_until_they_conclude(at):
+    """Also those that hold nothing else back."""
+
+    def list_codes():
+        return [hold.code for hold in get_answers(at.service).find_standing(at.case).holds]
+
+    trial = at.adds("proceedings", TRIAL | {"holds": "nothing"})
+    assert list_codes() == ["proceedings", "public"]
+    at.adds("proceedings", VERDICT | {"replaces": trial})
+    assert list_codes() == ["public"]

@@ -199,7 +199,7 @@ def test_it_comes_down_by_itself_when_its_edition_no_longer_stands(at, cause):
     at.sweep()
     at.sweep()
     told = cause != "destruction"
-    assert (len(at.mailed("taken-down")), len(at.notices("review-taken-down"))) == (3 * told, told)
+    assert (len(at.mailed("taken-down")), len(at.notices("review-taken-down"))) == (4 * told, told)
 
 
 def test_a_question_takes_no_published_report_down_and_its_manager_is_told(at):

@@ -6,6 +6,7 @@ from services.intake.domain.cases import Case
 from services.intake.domain.decision.decisions import Signature
 from services.intake.domain.documents.accepted import Document
 from services.intake.domain.requests.asking import AgencyRequest
+from services.intake.pages.page_answers import get_answers
 from services.intake.review.handlers.holds import find_hold
 from shared.domain.access.policy import Role
 from tests.builders.intake.brought_in import FINISHED, NOTIFIED, REVIEWING, bring_in, refer
@@ -50,6 +51,13 @@ def test_a_finished_case_has_no_late_clock_no_signature_and_no_reader_at_the_pan
     panel = site.browser("per-panel", Role.PANEL)
     assert "CSPR-" not in panel.get("/panel/cases").text
     assert panel.get(f"/cases/{case}/review").status_code == 404
+
+
+def test_the_end_of_a_case_follows_its_own_dates_and_not_the_day_it_was_typed_in(site, manager):
+    """It is finished, so nothing holds its destruction."""
+    standing = get_answers(site.service).find_standing(bring_in(manager, FINISHED).json["id"])
+    assert standing.holds == ()
+    assert standing.began_on < standing.last_step.day < site.desk.today().replace(month=1, day=1)
 
 
 def test_what_is_not_done_keeps_its_deadline_also_after_a_correction(site, manager):

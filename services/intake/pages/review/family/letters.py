@@ -23,7 +23,10 @@ from shared.web.access.guard import guarded
 from shared.web.pages.forms import Form
 
 _HERE = "/cases/<case>/family"
-_SENT = "The letter has been sent for redaction. They can read it once it is approved."
+_SENT = (
+    "The letter has been sent for redaction. They can read it once it is approved, unless a hold "
+    "keeps it back."
+)
 
 
 def add(pages: Blueprint, front: Front) -> None:

@@ -13,12 +13,11 @@ from services.intake.handlers.case_records import Kind, Recording
 from services.intake.pages.review.messages.from_readers import contact_of
 from services.intake.people.pages.guests import link_page
 from services.intake.review.handlers.family import taking_part
-from services.intake.review.handlers.holds import find_hold
+from services.intake.review.handlers.holds import describe_family_holds, find_hold
 from services.intake.review.handlers.messages import from_readers as messages
 from services.intake.review.kinds import taking_part as steps
 from services.intake.views.own_documents import shown
 from shared.domain.access.policy import Action, Role, Target
-from shared.domain.copies.audience import AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.web.access.guard import guarded, may, subject
 from shared.web.pages.forms import Form
@@ -170,7 +169,8 @@ def _overview(front: Front, case: str, form: Form) -> str:
         rows = [
             (one, [shown(s, at.uow, "the reviewer") for s in one.contributions]) for one in people
         ]
-        who, held = steps.who_field(at), find_hold(case, AudienceKind.FAMILY, at.uow)
+        who, holds = steps.who_field(at), describe_family_holds(case, at.uow)
+        held = {one.audience for one in people if find_hold(case, one.audience, at.uow)}
     waiting = [
         (one.said[taking_part.ADVOCATE][0].id, f"{one.advocate_name}, for {one.name} ({one.label})")
         for one in people
@@ -183,6 +183,7 @@ def _overview(front: Front, case: str, form: Form) -> str:
         rows=rows,
         who=who,
         held=held,
+        holds=holds,
         waiting=waiting,
         way_fields=steps.WAY.fields[1:],
         texts=front.people.texter is not None,

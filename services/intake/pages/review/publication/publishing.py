@@ -93,6 +93,7 @@ def _render(front: Front, case: str, form: Form | None = None, refused: str = ""
         state=state,
         paused=paused,
         held=held,
+        is_destroyed=is_destroyed,
         published_elsewhere=published_elsewhere,
         steps=steps,
         colours=COLOURS,

@@ -27,7 +27,7 @@ from services.intake.domain.documents.accepted import (
 )
 from services.intake.handlers.deadlines import REASON, keep_fact, open_case_record, timeline
 from services.intake.handlers.desk import SERVICE, Desk
-from services.intake.log_entries import log_made_again
+from services.intake.review.handlers.correspondence.calling_off import call_off, close_notice
 from services.intake.review.handlers.holds import require_no_hold
 from services.intake.review.handlers.start.cases import read_cleared_reference
 from shared.contracts.envelope import Event, canonical
@@ -165,27 +165,12 @@ def mailings_of(case: str, site: str, uow: UnitOfWork, desk: Desk) -> list[Maili
     ]
 
 
-def call_off(about: str, at: Recording) -> None:
-    """What is unsent about something is out of date, and never goes."""
-    for one in at.uow.find(Dispatch, about=about, state=UNSENT):
-        stopped = replace(one, state=DispatchState.STOPPED, reason="out-of-date")
-        _close(stopped, at)
-
-
 def went_another_way(dispatches: Sequence[Dispatch], when: datetime, at: Recording) -> None:
     """A person sent these; Lockgate will not."""
     for one in dispatches:
         gone = replace(one, state=DispatchState.OTHER_WAY, reason="sent-another-way", sent_at=when)
-        _close(gone, at)
+        close_notice(gone, at)
         _record_fact(gone, at.by, at.uow, at.desk)
-
-
-def _close(closed: Dispatch, at: Recording) -> None:
-    at.uow.save(closed)
-    body = {"dispatch": closed.id, "reason": closed.reason}
-    at.uow.emit("dispatch.closed", case=closed.case, aggregate=closed.id, body=body)
-    facts = {"actor": at.by, **body}
-    log_made_again(closed.id, "notice-closed", closed.case, facts, at.desk.vault)
 
 
 def on_dispatch_changed(event: Event, uow: UnitOfWork, desk: Desk) -> None:

@@ -21,16 +21,16 @@ from services.intake.domain.family_letters import (
     Letterhead,
     suggested,
 )
-from services.intake.handlers.case_records import Recording, holding, values_of
+from services.intake.handlers.case_records import Recording, values_of
 from services.intake.handlers.deadlines import timeline
 from services.intake.people.handlers.directory import members_of, names_of
 from services.intake.people.relatives import Advocate
 from services.intake.review.handlers.decision.decisions import content_of
+from services.intake.review.handlers.holds import list_not_told
 from services.intake.review.handlers.papers.drafts import Part, authors_of, parts_of
 from services.intake.review.handlers.papers.own_documents import (
     Sending,
     Sent,
-    last_good,
     send_file,
     send_text,
     sent_of,
@@ -42,7 +42,6 @@ from shared.domain.document_names import FAMILY_LETTER
 from shared.domain.errors import Invalid
 from shared.domain.languages import ENGLISH, LANGUAGES
 
-NOT_TOLD = "family-not-told"
 _HINT = (
     "Put the reasons in everyday words, and leave out what is private to other people. Fill in "
     "the telephone number near the end."
@@ -98,7 +97,7 @@ def relatives_of(at: Recording) -> list[Relative]:
 
 def reasons_of(at: Recording) -> dict[str, tuple[CaseRecord, Values]]:
     """Why somebody is not told yet, by person; under the empty key, the whole family."""
-    records = holding(NOT_TOLD, at.case, at.uow)
+    records = list_not_told(at.case, at.uow)
     pairs = zip(records, values_of(records, at.desk), strict=True)
     return {record.about: (record, values) for record, values in pairs}
 
@@ -120,6 +119,8 @@ def _tellings(relatives: list[Relative], at: Recording) -> list[Telling]:
         ]
         opened = min((one.opened_at for one in own if not one.recalled_at), default=None)
         letter = parts.get(relative.audience, Part(relative.audience, ""))
+        # Their own reason comes before that for the whole family, whose key is empty.
+        held = [record.about for record in list_not_told(at.case, at.uow, relative.audience)]
         found.append(
             Telling(
                 relative=relative,
@@ -127,7 +128,7 @@ def _tellings(relatives: list[Relative], at: Recording) -> list[Telling]:
                 sent=sent,
                 released_at=max(ready, opened) if ready and opened else None,
                 recalled=bool(own) and not opened,
-                not_yet=next((reasons[k] for k in (*relative.people, "") if k in reasons), None),
+                not_yet=reasons[max(held)] if held else None,
             )
         )
     return found
@@ -179,12 +180,12 @@ def passages_of(letter: str) -> list[Passage]:
 
 
 def send_letter(membership: str, at: Recording, language: str = ENGLISH) -> None:
-    """Send a relative's letter for redaction; commits. A reason for not telling them ends.
+    """Send a relative's letter for redaction; commits. It lifts no hold.
 
     Raises WrongFields for a letter that is not finished, and what ``send_text`` raises.
     """
     telling = telling_of(membership, at)
-    letter, relative = telling.letter, telling.relative
+    letter = telling.letter
     gaps = [gap for gap in GAPS if gap in letter.text]
     if letter.asides:
         raise WrongFields({"settled": "Choose between the two wordings of this letter"})
@@ -195,7 +196,6 @@ def send_letter(membership: str, at: Recording, language: str = ENGLISH) -> None
             {"text": "The partners have decided, but the letter says that they have not"}
         )
     send_text(_address(telling, language), passages_of(letter.text), at)
-    _end_reasons(relative, at)
 
 
 def upload_letter(
@@ -206,7 +206,6 @@ def upload_letter(
         raise Invalid("letter-file", "Choose a Word file (.docx) or a PDF")
     telling = telling_of(membership, at)
     send_file(_address(telling, language), name, chunks, at)
-    _end_reasons(telling.relative, at)
 
 
 def _address(telling: Telling, language: str) -> Sending:
@@ -214,11 +213,3 @@ def _address(telling: Telling, language: str) -> Sending:
         raise Invalid("letter-language", "Choose the language of the letter")
     authors = authors_of([telling.letter])
     return Sending(FAMILY_LETTER, telling.relative.audience, authors, language=language)
-
-
-def _end_reasons(relative: Relative, at: Recording) -> None:
-    everybody = all(last_good(one.sent) for one in tellings_of(at))
-    for record in holding(NOT_TOLD, at.case, at.uow):
-        if record.about in relative.people or (everybody and not record.about):
-            at.uow.save(replace(record, holds=False))
-    at.uow.commit()

@@ -122,11 +122,10 @@ def participants(at: Recording) -> list[Participant]:
 
 
 def _have_the_draft(at: Recording) -> set[str]:
-    if find_hold(at.case, AudienceKind.FAMILY, at.uow):
-        return set()
     drafts = [one.upload.document for one in sent_of(at.case, REPORT, at.uow) if one.stands]
     notes = at.uow.find(EditionNote, document=drafts, state=EditionState.PROVED)
-    return {one.audience for one in notes}
+    audiences = {note.audience for note in notes if note.audience.startswith(AudienceKind.FAMILY)}
+    return {audience for audience in audiences if not find_hold(at.case, audience, at.uow)}
 
 
 def participant(person: str, at: Recording) -> Participant:

@@ -147,7 +147,9 @@ def _find_missing_opinions(asked: InformationRequest, at: Recording) -> str:
 def find_answer_hold(asked: InformationRequest, at: Recording) -> str:
     """Which hold keeps back the documents, and what the manager can do; empty if none does."""
     editions = [one.id for one in asked.schedule.editions] if asked.schedule else []
-    held = asked.may_get_documents and find_hold(at.case, asked.audience, at.uow, editions)
+    held = asked.may_get_documents and find_hold(
+        at.case, asked.audience, at.uow, editions, answers_request=True
+    )
     if not held:
         return ""
     why = "A freedom of information answer is public. " if asked.is_foi else ""

@@ -19,6 +19,7 @@ from services.intake.domain.register_people import RegisterNote
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.doubted_children import COPIED_REFERRAL, QUESTION
 from services.intake.people.records import CaseMembership, Person
+from services.intake.review.handlers.holds import MAY_BE_TOLD, NOT_TOLD
 from services.intake.review.handlers.start.case_details import has_own_register
 from shared.domain.access.policy import Role
 from shared.domain.document_names import FAMILY_LETTER, RAPID_REVIEW
@@ -28,7 +29,7 @@ from shared.sealed.sealed_text import ignore_destroyed_key
 _NOTIFICATION = frozenset({"notification-kind", "child", "incident"})
 _TEAM = frozenset({Role.REDACTION_OFFICER.value, Role.REDACTION_APPROVER.value})
 _NAMED = (Role.SIGNATORY.value, Role.FAMILY.value)
-_READ = ("question", "family-not-told", "safety-action", *panel_answers.KINDS)
+_READ = ("question", NOT_TOLD, MAY_BE_TOLD, "safety-action", *panel_answers.KINDS)
 AGENCY, MANAGER = "agency", "manager"
 
 
@@ -166,7 +167,11 @@ class Progress:
 
     def _family_told(self, case: str) -> bool:
         """Whether each relative has a letter, or a reason not to tell whose date has not come."""
-        waits = {one.about for one in self._of(case, "family-not-told") if not one.reminded}
+        lifted = {record.about for record in self._of(case, MAY_BE_TOLD)}
+        held = [record for record in self._of(case, NOT_TOLD) if record.id not in lifted]
+        if any(record.reminded for record in held):
+            return False  # A letter that is approved still waits for the hold to be lifted.
+        waits = {record.about for record in held}
         letters = self._own(case, FAMILY_LETTER)
         told = {one.audience for one, stage in letters if stage is WorkStage.PROVED}
         relatives = [one for one in self.members.get(case, []) if one.role == Role.FAMILY]

@@ -20,6 +20,7 @@ from services.intake.handlers.national import is_national
 from services.intake.handlers.restore_holds import lift_hold
 from services.intake.notices import send_notice
 from services.intake.people.handlers.directory import names_of
+from services.intake.review.handlers.correspondence.calling_off import OUT_OF_DATE
 from services.intake.review.handlers.correspondence.dispatch import (
     Body,
     Dispatch,
@@ -27,6 +28,7 @@ from services.intake.review.handlers.correspondence.dispatch import (
     call_off,
     dispatch,
     dispatches_of,
+    words_of,
 )
 from services.intake.review.handlers.holds import IDENTIFIES, TAKEDOWN, find_hold
 from services.intake.review.handlers.learning.recommendations_and_themes import themes
@@ -36,6 +38,7 @@ from services.intake.review.handlers.papers.own_documents import last_good, sent
 from services.intake.review.handlers.publication.public_reviews import (
     PUBLIC,
     find_published,
+    online,
     require_may_leave,
     standing,
 )
@@ -46,15 +49,18 @@ from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor
 from shared.records.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
 from shared.sealed.edition_pictures import is_paper_picture
+from shared.service import run_for_each
 
 PLAN = "publication-plan"
 COPIES = "publication-copies"
 REASONS_SENT = "reasons-sent"
 EDITION_WITHDRAWN = "document-withdrawn-or-changed"
 ENDED = "time-online-over"
+CASE_DESTROYED = "destruction-of-the-case"
+TAKEDOWN_NOTICE, _PUBLISHED_NOTICE = "taken-down", "published"
 
 COPIED_TO = (Body.PANEL, Body.DFE, Body.OFSTED)
-_TOLD_OF_TAKEDOWN = (Body.PANEL, Body.DFE, Body.NSPCC)
+_TOLD_OF_TAKEDOWN = (*COPIED_TO, Body.NSPCC)
 
 
 def published(case: str, uow: UnitOfWork) -> Publication | None:
@@ -221,7 +227,9 @@ def publish(edition: str, evidence: str, at: Recording) -> None:
         "published_on": today,
         "available_on": now.keep_until,
     }
-    dispatch("published", [Body.NSPCC], at, about=edition, details=details, editions=[edition])
+    dispatch(
+        _PUBLISHED_NOTICE, [Body.NSPCC], at, about=edition, details=details, editions=[edition]
+    )
 
 
 def _find_next_number(year: int, uow: UnitOfWork) -> str:
@@ -246,16 +254,38 @@ def take_down(reason: str, evidence: str, at: Recording) -> None:
         "path": was.path,
         "taken_down_on": at.desk.today(),
     }
-    dispatch("taken-down", _TOLD_OF_TAKEDOWN, at, about=evidence, details=details)
+    dispatch(TAKEDOWN_NOTICE, _TOLD_OF_TAKEDOWN, at, about=evidence, details=details)
     send_notice(
         "review-taken-down", at.case, evidence, at.uow, roles=[Role.MANAGER, Role.SIGNATORY]
     )
 
 
-def stop_unsent_copy(at: Recording) -> None:
-    """While publication is held, the NSPCC's copy is called off unless it has gone."""
-    if (found := published(at.case, at.uow)) and find_hold(at.case, PUBLIC, at.uow):
-        call_off(found.edition, at)
+def send_held_copies(units: UnitOfWorkFactory, desk: Desk) -> None:
+    """Send the NSPCC each review that is public again, and whose copy a hold had called off."""
+    with units() as uow:
+        stopped = uow.find(
+            Dispatch, notice=_PUBLISHED_NOTICE, state=DispatchState.STOPPED, reason=OUT_OF_DATE
+        )
+
+    def send_copy(case: str) -> None:
+        with units() as uow:
+            for review in online(uow, id=case):
+                _send_held_copy(review.publication.edition, Recording(case, SERVICE, uow, desk))
+            uow.commit()
+
+    run_for_each(sorted({notice.case for notice in stopped}), send_copy)
+
+
+def _send_held_copy(edition: str, at: Recording) -> None:
+    notices = dispatches_of(edition, at.uow)
+    newest = [notice for notice in notices if notice.created_at == notices[-1].created_at]
+    if not newest or any(notice.reason != OUT_OF_DATE for notice in newest):
+        return
+    at.uow.save(at.uow.get(Case, at.case))  # A hold or a second timer at this moment must conflict.
+    details = words_of(newest, at.desk)[0]["details"]
+    dispatch(
+        _PUBLISHED_NOTICE, [Body.NSPCC], at, about=edition, details=details, editions=[edition]
+    )
 
 
 def end(at: Recording) -> None:
@@ -279,7 +309,8 @@ def _fact(kind: FactKind, evidence: str, at: Recording) -> None:
 def take_down_withdrawn(units: UnitOfWorkFactory, desk: Desk) -> None:
     """Record and announce the takedown of each review whose edition no longer stands.
 
-    Serving it has stopped by itself. Of a destroyed case no notice can be written any more.
+    Serving it has stopped by itself. A destruction takes its review down before the keys go, so
+    only a backup from before it can hold a destroyed case's. No notice can be written then.
     """
     with units() as uow:
         listed = {one.id for one in uow.find(Publication, down_at=None)}
@@ -290,7 +321,7 @@ def take_down_withdrawn(units: UnitOfWorkFactory, desk: Desk) -> None:
             if was.down_at or find_published(uow, id=case):
                 continue
             if uow.get(Case, case).state is CaseState.DESTROYED:
-                _offline(EDITION_WITHDRAWN, at)
+                _offline(CASE_DESTROYED, at)
             else:
                 take_down(EDITION_WITHDRAWN, f"{was.edition}.withdrawn", at)
             uow.commit()
