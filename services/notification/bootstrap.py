@@ -42,10 +42,12 @@ from shared.ports.panel import Mailbox, Mailboxes, PanelGateway
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.records import restore_holds
+from shared.sealed.sealed_text import is_case_destroyed
 from shared.service import Consumer, Service, Tick
 from shared.settings import PANEL_NAME
 from shared.web.access import projection
 from shared.web.app import create_app
+from shared.web.destroyed_cases import close_pages
 from shared.web.settings import WebSettings
 
 NAME = "notification"
@@ -104,6 +106,7 @@ def build(
         verify=verify,
         clock=clock,
     )
+    close_pages(application, partial(is_case_destroyed, vault=vault), kept=("/cases/<case>",))
     return Service(
         name=NAME,
         mount=MOUNT,

@@ -81,13 +81,14 @@ from shared.ports.retry import commit_with_retry
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.sealed.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key, is_case_destroyed
 from shared.service import Consumer, Service
 from shared.settings import load_settings
 from shared.system.cores import count_cores
 from shared.web import titles
 from shared.web.access import projection
 from shared.web.app import create_app
+from shared.web.destroyed_cases import close_pages
 from shared.web.retry import READS_FIRST
 from shared.web.settings import WebSettings
 
@@ -171,6 +172,7 @@ def build(
         verify=verify,
         clock=clock,
     )
+    close_pages(application, partial(is_case_destroyed, vault=vault), kept=("/cases/<case>/board",))
     waiting.hold_requests(application, units)
     close_wrong_files(application, units)
     stop_copies_at_once(application, units, vault)

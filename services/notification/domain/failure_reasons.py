@@ -3,6 +3,7 @@
 from shared.domain.organisations.bodies import NOTICE_REASONS
 
 _REASONS = {
+    "case-key-destroyed": "It was not sent, because the records of its case were destroyed.",
     "contact-unknown": "No address is known for this person yet.",
     "guest-without-email": "This person gets no emails. Tell them yourself.",
     "contact-empty": "This person has no email address. Ask an administrator to add one.",

@@ -1,8 +1,9 @@
 """Loads the parts of "Redaction and sharing" that intake and storage know."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.errors import Unavailable
 from shared.observe.log import logger
 from shared.ports.page_facts import FindReturns, ListAccess, ask_nobody
@@ -26,3 +27,12 @@ def load_part[Answer](question: Callable[[str], Answer], case: str) -> Answer | 
     except Unavailable as error:
         logger().warning("page-part-not-loaded", reason=error.code)
         return None
+
+
+def list_family_holds(others: OtherServices, case: str, audiences: Iterable[object]) -> list[str]:
+    """Return why relatives get nothing new. Intake is asked only if a copy is for a relative."""
+    if not any(str(audience).startswith(AudienceKind.FAMILY) for audience in audiences):
+        return []
+    returns = load_part(others.find_returns, case)
+    # Storage keeps the copy back whether or not the hold can be shown here.
+    return list(returns.family_holds) if returns else []

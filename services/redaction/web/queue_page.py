@@ -30,6 +30,7 @@ from services.redaction.handlers.documents.reviews import document_authors
 from services.redaction.web.desk import Desk
 from shared.domain.access.policy import Action, Role, Target
 from shared.domain.calendar import local_date
+from shared.sealed.sealed_text import is_case_destroyed
 from shared.web.access.guard import guarded, identity, may
 
 STATES = {
@@ -83,6 +84,8 @@ def add(pages: Blueprint, desk: Desk) -> None:
     def index() -> str:
         cases = []
         for record, reviews in desk.queue():
+            if is_case_destroyed(record.id, desk.vault):
+                continue
             with desk.units() as uow:
                 work = list_work(reviews, CaseRecipients(record.id, uow), uow)
             cases.append(summarise_case(desk, record.id, work))

@@ -41,7 +41,7 @@ LEFT_OUT = {
     "withheld": "something in it is withheld from the partners, so it cannot be read with names",
     "decisions-changed": "its redaction has changed, and must be approved again",
     "verifier-found": "the final check found something in its rows that could identify somebody",
-    "destroyed": "it was destroyed at the end of its retention period",
+    "destroyed": "it was destroyed",
 }
 
 Page = tuple[str, int]

@@ -3,6 +3,8 @@
 Start with ``__init__.py``.
 """
 
+from functools import partial
+
 from flask import Blueprint
 
 from services.redaction.web import queue_page, relatives_links
@@ -12,7 +14,7 @@ from services.redaction.web.copies import schedule
 from services.redaction.web.desk import Desk
 from services.redaction.web.marks import review
 from services.redaction.web.names import who
-from services.redaction.web.other_services import NOT_CONNECTED, OtherServices
+from services.redaction.web.other_services import NOT_CONNECTED, OtherServices, list_family_holds
 from services.redaction.web.pages import keys
 from services.redaction.web.papers import listing as papers
 from services.redaction.web.papers import wording
@@ -30,6 +32,7 @@ def blueprint(
 ) -> Blueprint:
     """Every page of the service."""
     pages = Blueprint("redaction", __name__, template_folder="../../templates")
+    pages.add_app_template_global(partial(list_family_holds, others), "list_family_holds")
     queue_page.add(pages, desk)
     board.add(pages, desk, find_names, others)
     register.add(pages, desk, others)
