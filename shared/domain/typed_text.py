@@ -336,7 +336,7 @@ _INPUTS = {
         redaction/_board_documents words
         redaction/document bottom left right top
         storage/BundleSearchSchema within words
-        storage/ConfirmSchema proposal reference
+        storage/ConfirmSchema answered proposal reference
         storage/ExportForm export recipient
         storage/FingerprintForm fingerprint
         storage/GivenKeySchema public

@@ -38,6 +38,7 @@ UNMARKED = {
     "It takes an id, a key, or words to look for": """
         decision/second-reading.words passed-words.check seats/remove.seat sign-in.email
         library/destruction/withdraw.proposal library/keys/jobs.case library/key.key
+        library/destruction.answered
         library/recipient-keys.public library/releases/recipient-key.fingerprint
         library/releases/place.item library/bundles/search.words redaction/chronology.from,to,words
         redaction/documents/decisions.proposals redaction/documents/decisions/label.label

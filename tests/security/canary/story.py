@@ -549,6 +549,7 @@ class Story:
             typed = any(one.type in {FieldType.LINE, FieldType.TEXT} for one in kind.fields)
             if typed and name not in {*self.records, *later}:
                 self.add_record(name)
+        self.add_record("family-may-be-told")  # or no later copy would reach a relative
 
     def add_reviewer(self, name: str) -> Browser:
         """A further reviewer of the first case, signed in. The sweep does not read as them."""
@@ -588,9 +589,9 @@ class Story:
             self.manager.post(f"{self.releases[name]}/reopen", **end)
         self.manager.call("PUT", f"{self.releases['father-a']}/expiry", json=end)
         place = f"/library{self.first.api}/destruction"
-        proposal = self.manager.post(place, reason="erasure-ordered")["destruction"]["proposal"]
-        self.fill(
-            self.people["partner"], f"{place}/confirm", proposal=proposal, reference=self.reference
-        )
+        holds = [hold["id"] for hold in self.manager.call("GET", f"{place}/holds")]
+        proposed = self.manager.post(place, reason="erasure-ordered", answered=holds)
+        given = {"proposal": proposed["destruction"]["proposal"], "reference": self.reference}
+        self.fill(self.people["partner"], f"{place}/confirm", answered=holds, **given)
         self.site.clock.forward(60)  # the workbench asks the vault once a minute for an open page
         self.site.run_timers()
