@@ -58,7 +58,7 @@ class CaseStanding:
 
     def to_json(self) -> dict[str, Any]:
         """Return it as it travels between services that run apart."""
-        fields = asdict(self) | {"began_on": self.began_on.isoformat()}
+        fields: dict[str, Any] = asdict(self) | {"began_on": self.began_on.isoformat()}
         for step in filter(None, (fields["last_step"], fields["closing"])):
             step["day"] = step["day"].isoformat()
         return fields

@@ -21,11 +21,11 @@ from services.intake.domain.deadlines.information_clocks import reckon_requests
 from services.intake.domain.documents.accepted import EditionNote, OwnDocument
 from services.intake.domain.publication import Publication
 from services.intake.domain.start.earlier_steps import CONFIRMATION
+from services.intake.handlers.calling_off import call_off
 from services.intake.handlers.case_records import Recording, holding, unanswered, values_of
 from services.intake.handlers.deadlines import timeline
 from services.intake.handlers.desk import Desk
 from services.intake.people.records import CaseMembership
-from services.intake.review.handlers.correspondence.calling_off import call_off
 from shared.domain.access.policy import Role
 from shared.domain.calendar import in_words, local_date
 from shared.domain.copies.audience import Audience, AudienceKind

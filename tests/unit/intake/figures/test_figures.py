@@ -260,4 +260,4 @@ def test_a_destroyed_case_keeps_what_ended_and_has_nothing_open(site):
         assert found["recommendations"]["Open and overdue"]["count"] == 0
     assert "CSPR-2026-0001" not in manager.get("/deadlines.ics").text
     for name in ("timeline", "whole-record.pdf"):
-        assert manager.get(f"/cases/{case}/{name}").status_code == 409
+        assert manager.get(f"/cases/{case}/{name}").status_code == 403

@@ -25,9 +25,9 @@ from services.intake.domain.documents.accepted import (
     EditionNote,
     EditionState,
 )
+from services.intake.handlers.calling_off import call_off, close_notice
 from services.intake.handlers.deadlines import REASON, keep_fact, open_case_record, timeline
 from services.intake.handlers.desk import SERVICE, Desk
-from services.intake.review.handlers.correspondence.calling_off import call_off, close_notice
 from services.intake.review.handlers.holds import require_no_hold
 from services.intake.review.handlers.start.cases import read_cleared_reference
 from shared.contracts.envelope import Event, canonical

@@ -13,6 +13,7 @@ from services.intake.domain.publication import (
     Outcome,
     Publication,
 )
+from services.intake.handlers.calling_off import OUT_OF_DATE
 from services.intake.handlers.case_records import Recording, holding
 from services.intake.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.handlers.desk import SERVICE, Desk
@@ -20,7 +21,6 @@ from services.intake.handlers.national import is_national
 from services.intake.handlers.restore_holds import lift_hold
 from services.intake.notices import send_notice
 from services.intake.people.handlers.directory import names_of
-from services.intake.review.handlers.correspondence.calling_off import OUT_OF_DATE
 from services.intake.review.handlers.correspondence.dispatch import (
     Body,
     Dispatch,
