@@ -142,6 +142,7 @@ def consumers(vault: Vault, clock: Clock) -> dict[str, Consumer]:
         "decision.completed": partial(packing.on_decision_completed, vault=vault, clock=clock),
         "pack.drafted": partial(drafts.on_pack_drafted, vault=vault),
         "panel.pack-noted": mailing.on_pack_noted,
+        "panel.note-taken-back": mailing.on_note_taken_back,
         "edition.proved": packing.on_edition_proved,
         "edition.withdrawn": _both(packing.on_edition_withdrawn, stale),
         "dispatch.requested": partial(notices.on_dispatch_requested, clock=clock),

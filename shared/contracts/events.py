@@ -386,6 +386,17 @@ _event(
     acknowledged=_flag(),
     at=_instant(),
 )
+# The manager took back a record about a pack, or one that stopped it. ``sent_at`` and
+# ``acknowledged_at`` hold what her records still say. A pack that has not gone waits for her word.
+_event(
+    "panel.note-taken-back",
+    "intake",
+    ("notification.work",),
+    decision=_id(),
+    version=_count(),
+    sent_at=fields.AwareDateTime(required=True, allow_none=True),
+    acknowledged_at=fields.AwareDateTime(required=True, allow_none=True),
+)
 # A sealed notice is to be emailed to a national body, with these editions attached.
 _event(
     "dispatch.requested",

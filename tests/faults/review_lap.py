@@ -12,6 +12,11 @@ from tests.faults.lap import Lap
 class ReviewLap(Lap, ReviewStory):
     """Each step but those that prepare outlasts any death, and notes what was acknowledged."""
 
+    @property
+    def known_for_days(self) -> int:
+        """Long enough for a review that is decided a month ago."""
+        return 32
+
     def record(self, key: str, kind: str, body: dict[str, Any], on: str = "") -> str:
         """Add a record, and put it in the ledger."""
         made = super().record(key, kind, body, on)

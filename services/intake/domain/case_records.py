@@ -15,6 +15,8 @@ from shared.domain.calendar import local_date
 from shared.domain.errors import Invalid
 
 MAX_LINE = 300
+TAKEN_BACK = "taken-back"
+"""The kind of record that takes back another entry. Its ``about`` is that entry's id."""
 YES_NO = (("yes", "Yes"), ("no", "No"))
 
 Values = Mapping[str, Any]
@@ -68,7 +70,7 @@ class CaseRecord:
 
     The other columns are ids, codes and dates, so that lists need no key: ``about`` tells records
     of one kind apart (a request, a seat), ``outcome`` is the choice that matters, ``due_on`` when a
-    reminder goes. ``holds`` is False once another record replaced it.
+    reminder goes. ``holds`` is False once another record replaced it, or it was taken back.
     """
 
     id: str
@@ -87,10 +89,17 @@ class CaseRecord:
 
 
 class WrongFields(Invalid):
-    """Invalid ``record-fields``; ``errors`` says for each field what to change."""
+    """Invalid ``record-fields``; ``errors`` says for each field what to change.
+
+    A key that is an address leads to another entry that the error is about. A program gets it as
+    ``see``.
+    """
 
     def __init__(self, errors: Mapping[str, str]) -> None:
-        super().__init__("record-fields", next(iter(errors.values())), fields=",".join(errors))
+        names = ",".join(key for key in errors if not key.startswith("/"))
+        addresses = [key for key in errors if key.startswith("/")]
+        link = {"see": addresses[0]} if addresses else {}
+        super().__init__("record-fields", next(iter(errors.values())), fields=names, **link)
         self.errors = dict(errors)
 
 

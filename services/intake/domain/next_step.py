@@ -85,6 +85,8 @@ class CaseNow:
     questioned: tuple[OpenQuestion, ...] = ()
     has_unsent_pack: bool = False
     """Whether the newest signed pack has not left, although an earlier one may have."""
+    is_sending_taken_back: bool = False
+    """Whether that pack was recorded as sent, and the record was taken back."""
     words_block_pack: bool = False
     """Whether a signed pack has not left, and its own text now shows something that is hidden."""
     messages: int = 0
@@ -376,6 +378,7 @@ _UNACKNOWLEDGED = "The pack is sent: record the acknowledgement when it comes"
 _NEW_PACK = "Waiting for the Panel's receipt of the new pack"
 _CHASE_PANEL = "The Panel has not acknowledged the pack: ask whether it arrived"
 _ONLY_PRACTICE = "The Panel does not have the pack: it went only to the practice receiver"
+_NEVER_SENT = "The Panel does not have the signed pack: say whether Lockgate is to send it"
 _ACKNOWLEDGEMENT_DAYS = 2
 _COVER = "Everybody has signed: the cover of the pack is being checked"
 _CHECKED = "The rapid review is with the redaction officer and the second reader"
@@ -465,6 +468,7 @@ def _afterwards(now: CaseNow) -> Iterator[Task]:
             Status.URGENT,
             "Check the correspondence that could not be sent",
         ),
+        (now.is_sending_taken_back and not review.needless, Status.URGENT, _NEVER_SENT),
         (sent and now.has_unsent_pack, Status.WAITING, _NEW_PACK),
         (unheard and now.days_since_pack >= _ACKNOWLEDGEMENT_DAYS, Status.URGENT, _CHASE_PANEL),
         (unheard, Status.WAITING, _UNACKNOWLEDGED),

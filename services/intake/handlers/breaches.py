@@ -24,13 +24,12 @@ from services.intake.handlers.case_records import (
     list_versions,
     values_of,
 )
-from services.intake.handlers.deadlines import NewFact, record_fact, timeline
+from services.intake.handlers.deadlines import timeline
 from services.intake.handlers.desk import Desk
+from services.intake.handlers.record_dates import Dated
 from shared.domain.access.policy import Action
 from shared.domain.calendar import LONDON, in_words
 from shared.ports.unit_of_work import UnitOfWork
-
-_ENDS = {"reported": FactKind.BREACH_REPORTED, "not-reportable": FactKind.BREACH_NOT_REPORTABLE}
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,6 +77,7 @@ def breaches(at: Recording) -> list[Breach]:
             document=values[key].get("document", ""),
         )
         for number, key in enumerate((one.id for one in records if not one.replaces), 1)
+        if key in latest  # One that was taken back keeps its number.
     ]
 
 
@@ -96,9 +96,9 @@ def _first(record: CaseRecord, uow: UnitOfWork) -> str:
     return list_versions(record, uow)[-1].id
 
 
-def _tell_clock(kind: FactKind, when: str, breach: str, at: Recording) -> None:
-    fact = NewFact(kind, datetime.fromisoformat(when), evidence=breach)
-    record_fact(at.case, fact, by=at.by, uow=at.uow, desk=at.desk)
+def _explain_why_it_stands(record: CaseRecord, at: Recording) -> str:
+    (values,) = values_of([record], at.desk)
+    return "It records the withdrawal of a wrong child's file." if values.get("document") else ""
 
 
 def _asks(at: Recording) -> tuple[Field, ...]:
@@ -114,13 +114,8 @@ def _asks(at: Recording) -> tuple[Field, ...]:
     return (replace(which, options=options), *others)
 
 
-def _check(values: Values, at: Recording) -> None:
-    (breach,) = (one for one in breaches(at) if one.id == values["breach"])
+def _check(values: Values, _: Recording) -> None:
     errors = {}
-    if datetime.fromisoformat(values["decided_at"]) < breach.found_at.replace(
-        second=0, microsecond=0
-    ):
-        errors["decided_at"] = "The time must be after the breach was discovered"
     if values["outcome"] == "reported" and not values["reference"]:
         errors["reference"] = "Enter the reference that the ICO gave"
     if values["outcome"] == "not-reportable" and not values["reasons"]:
@@ -156,9 +151,8 @@ BREACH = Kind(
     button="Record the breach",
     done="The breach has been recorded. Its deadline is on the case page.",
     again="Record another breach",
-    then=lambda record, values, at: _tell_clock(
-        FactKind.BREACH_FOUND, values["found_at"], _first(record, at.uow), at
-    ),
+    dates=(Dated(FactKind.BREACH_FOUND, "found_at"),),
+    stands=_explain_why_it_stands,
     shown_on="/breaches",
 )
 
@@ -199,8 +193,9 @@ OUTCOME = Kind(
         "" if holding(BREACH.name, at.case, at.uow) else "No breach has been recorded."
     ),
     check=_check,
-    then=lambda record, values, at: _tell_clock(
-        _ENDS[record.outcome], values["decided_at"], record.about, at
+    dates=(
+        Dated(FactKind.BREACH_REPORTED, "decided_at", outcomes=("reported",)),
+        Dated(FactKind.BREACH_NOT_REPORTABLE, "decided_at", outcomes=("not-reportable",)),
     ),
     shown_on="/breaches",
 )

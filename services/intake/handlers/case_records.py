@@ -6,11 +6,12 @@ The declarations stand in ``services.intake.review.kinds``.
 import json
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date, datetime
+from datetime import date
 from functools import partial
 from typing import Any
 
 from services.intake.domain.case_records import (
+    TAKEN_BACK,
     CaseRecord,
     Field,
     FieldType,
@@ -29,13 +30,13 @@ from services.intake.domain.text_checks import TextCheck
 from services.intake.handlers import text_checks
 from services.intake.handlers.answering import officers_for
 from services.intake.handlers.deadlines import (
-    NewFact,
     open_case_record,
-    record_fact,
+    refresh,
     timeline,
 )
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.national import is_national
+from services.intake.handlers.record_dates import Dated, apply_changes, check_dates
 from services.intake.notices import send_notice
 from shared.contracts.envelope import canonical
 from shared.domain.access.policy import Action, Role, Subject, Target, allows
@@ -112,10 +113,12 @@ class Kind:
     done: str = "Saved."
     outcome: str = ""
     """The field whose choice is kept readable, for lists and the log."""
-    happened: str = ""
-    """The field with the instant at which it happened; else that is when it was recorded."""
-    facts: Mapping[str, FactKind] = field(default_factory=dict)
-    """By outcome (empty for none), the fact that the clocks learn."""
+    dates: tuple[Dated, ...] = ()
+    """What it says has happened, what that must follow, and what the clocks learn."""
+    causes: tuple[FactKind, ...] = ()
+    """Further facts that ``then`` brings about, at once or when a notice has gone."""
+    is_new_step: Callable[[CaseRecord, Recording], bool] | None = None
+    """Whether a record that replaces another tells of something new; else it corrects that one."""
     tells: Notice | None = None
     due: str = ""
     """The field with the day on which ``reminds`` goes, if the record still holds."""
@@ -169,6 +172,14 @@ class Kind:
     """The page of the case that shows what a new record caused, if its writer must read that."""
     shows: Callable[[Values, Recording], Values] | None = None
     """What pages and downloads show of a record's values, if that is not all of them."""
+    stands: str | Callable[[CaseRecord, Recording], str] = ""
+    """Why no record, or this one, can be taken back, and what to do instead; empty if it can."""
+    needs: str = ""
+    """The kind whose last record cannot be taken back while one of these holds."""
+    lifts: str = ""
+    """What taking one back may let go. The manager has to confirm that."""
+    taken_back: Callable[[CaseRecord, Recording], None] | None = None
+    """What else follows when one is taken back, in the same transaction."""
 
     def __post_init__(self) -> None:
         if self._declared_as != self.name and _KINDS.setdefault(self.name, self) is not self:
@@ -182,6 +193,11 @@ class Kind:
             return ()
         found = find_audiences(self.reads).union(self.checked_for)
         return (STRANGERS,) if STRANGERS in found else tuple(sorted(found))
+
+    @property
+    def facts(self) -> set[FactKind]:
+        """Every fact that one of its records can bring about."""
+        return {dated.fact for dated in self.dates if dated.fact} | set(self.causes)
 
     @property
     def parent(self) -> Kind | None:
@@ -266,23 +282,43 @@ def add_record(
         recorded_by=at.by,
         replaces=earlier[-1].id if earlier else "",
     )
+    is_correction = earlier and not (kind.is_new_step and kind.is_new_step(record, at))
+    corrected = list_versions(earlier[-1], at.uow) if is_correction and kind.dates else []
+    changes = check_dates(kind, record, values, corrected, at)
     for one in earlier:
         at.uow.save(replace(one, holds=False))
     at.uow.add(record)
     if kind.many and replaces:  # a correction keeps its answers; a new version does not
-        answering = tuple(one.name for one in kind.children)
-        for one in at.uow.find(CaseRecord, case=at.case, record_kind=answering, about=replaces):
-            at.uow.save(replace(one, about=record.id))
+        move_answers(kind, replaces, record.id, at)
     begin_checks(kind, record, values, at)
-    if record.outcome in kind.facts:
-        when = datetime.fromisoformat(values[kind.happened]) if kind.happened else now
-        fact = NewFact(kind.facts[record.outcome], when, evidence=record.id)
-        record_fact(at.case, fact, by=at.by, uow=at.uow, desk=at.desk)
+    apply_changes(changes, at)
     if kind.then:
         kind.then(record, values, at)
+    # Only now are the clocks reckoned, so that nobody is reminded of a deadline that it ends.
+    if changes.added or changes.outdated:
+        cause = changes.added[-1].kind if changes.added else FactKind.TAKEN_BACK
+        refresh(at.case, f"fact-{cause}", uow=at.uow, desk=at.desk)
     _log(record, at.desk)
     _tell(kind.tells, record, at.uow, at.desk)
     return record
+
+
+def move_answers(kind: Kind, old: str, new: str, at: Recording) -> None:
+    """Make the answers to one version of a record those of another."""
+    answering = tuple(child.name for child in kind.children)
+    for answer in at.uow.find(CaseRecord, case=at.case, record_kind=answering, about=old):
+        at.uow.save(replace(answer, about=new))
+
+
+def find_kind(name: str) -> Kind | None:
+    """Return the kind with this name, or None if it is no longer declared."""
+    return _KINDS.get(name)
+
+
+def list_taken_back(case: str | Sequence[str], uow: UnitOfWork) -> set[str]:
+    """Return the ids of the entries that were taken back on a case, or on several."""
+    found = uow.tally(CaseRecord, ("about",), case=case, record_kind=TAKEN_BACK)
+    return {about for (about,) in found}
 
 
 def begin_checks(kind: Kind, record: CaseRecord, values: Values, at: Recording) -> None:

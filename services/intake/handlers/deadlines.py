@@ -39,10 +39,10 @@ from services.intake.domain.deadlines.facts import (
     ClockFact,
     FactKind,
     Timeline,
-    check_fact,
     drop_taken_back,
 )
 from services.intake.domain.deadlines.information_clocks import reckon_requests
+from services.intake.domain.deadlines.order import check_fact, list_earlier_steps, place_after
 from services.intake.domain.deadlines.standing import DueChange, Reminder, Standing, reminder_for
 from services.intake.domain.decision.decisions import Decision, DecisionState
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
@@ -107,21 +107,26 @@ def record_fact(case: str, given: NewFact, *, by: str, uow: UnitOfWork, desk: De
 
     Raises as ``check_fact`` and ``open_case_record`` do.
     """
-    fact = _make_fact(case, given, by, uow, desk)
+    fact = make_fact(case, given, by, uow, desk)
     keep_fact(seal_reference(fact, desk), uow=uow, desk=desk)
     return fact
 
 
-def _make_fact(case: str, given: NewFact, by: str, uow: UnitOfWork, desk: Desk) -> ClockFact:
+def make_fact(case: str, given: NewFact, by: str, uow: UnitOfWork, desk: Desk) -> ClockFact:
+    """Return a checked fact that is not yet on record. Raises as ``record_fact`` does."""
     open_case_record(case, uow)
     now = desk.clock.now()
     reason = check_text(given.reason, "reason-required", "the reason", required=False)
-    back_dated = check_fact(given.kind, given.happened_at, now, reason, timeline(case, uow))
+    times, happened_at = timeline(case, uow), given.happened_at
+    back_dated = check_fact(given.kind, happened_at, now, reason, times)
+    if given.kind is not FactKind.CASE_CLOSED:
+        earlier_steps = list_earlier_steps(given.kind, given.evidence, times)
+        happened_at = place_after(happened_at, earlier_steps)
     return ClockFact(
         id=new_id("fact"),
         case=case,
         kind=given.kind,
-        happened_at=given.happened_at,
+        happened_at=happened_at,
         recorded_at=now,
         recorded_by=by,
         back_dated=back_dated,
@@ -178,15 +183,15 @@ def _keep_order(fact: ClockFact, uow: UnitOfWork, desk: Desk) -> ClockFact:
 def find_submitted(uow: UnitOfWork, **equals: Any) -> dict[str, date]:
     """By case, when its first pack went to the Panel. One sent before Lockgate opens no case."""
     facts = uow.tally(ClockFact, ("happened_at", "case", "kind", "id"), **equals)
-    only_practice = set()
-    for case in {case for _at, case, kind, _key in facts if kind == FactKind.PACK_REHEARSED}:
+    untrue, undoing = set(), (FactKind.PACK_REHEARSED, FactKind.TAKEN_BACK)
+    for case in {case for _at, case, kind, _key in facts if kind in undoing}:
         recorded = uow.find(ClockFact, case=case)
         real = {fact.id for fact in drop_taken_back(recorded)}
-        only_practice |= {fact.id for fact in recorded} - real
+        untrue |= {fact.id for fact in recorded} - real
     return {
         case: local_date(at)
         for at, case, kind, key in sorted(facts, reverse=True)
-        if kind in WITH_THE_PANEL and not key.startswith(ELSEWHERE) and key not in only_practice
+        if kind in WITH_THE_PANEL and not key.startswith(ELSEWHERE) and key not in untrue
     }
 
 
@@ -244,7 +249,7 @@ def clocks_of(case: Case, uow: UnitOfWork, desk: Desk) -> tuple[ClockView, ...]:
 
 def all_clocks_of(case: Case, uow: UnitOfWork, desk: Desk) -> tuple[ClockView, ...]:
     """Every clock that applies to the case now."""
-    facts = _facts(case.id, uow.find(AgencyRequest, case=case.id), uow)
+    facts = load_all_facts(case.id, uow)
     return tuple(one for one in reckoned(case, facts, desk.calendar(uow), desk) if one.applies)
 
 
@@ -258,6 +263,11 @@ def reckoned(
     if any(one.kind is FactKind.BREACH_FOUND for one in facts):
         return (*views, *breach_clocks(Timeline.of(facts), now, calendar))
     return views
+
+
+def load_all_facts(case: str, uow: UnitOfWork) -> list[ClockFact]:
+    """Return every fact that was recorded on a case, and those that its state implies."""
+    return _facts(case, uow.find(AgencyRequest, case=case), uow)
 
 
 def _facts(case: str, requests: Iterable[AgencyRequest], uow: UnitOfWork) -> list[ClockFact]:
@@ -343,6 +353,12 @@ def refresh(case: str, cause: str, *, uow: UnitOfWork, desk: Desk) -> int:
         if over and view.is_open:
             view = replace(view, state=ClockState.STOPPED, needless=True)
         changed += _tell(turn, view, known.get(key), uow, desk)
+    # A breach or a request for information that was taken back has no clock any more.
+    reckoned_keys = {f"{view.about or case}.{view.code}" for view in views}
+    for key, standing in known.items():
+        if not standing.request and key not in reckoned_keys:
+            gone = ClockView(ClockCode(standing.code), ClockState.NOT_STARTED)
+            changed += _tell(_Turn(key, case, "", cause, ()), gone, standing, uow, desk)
     return changed
 
 

@@ -28,6 +28,7 @@ from services.intake.pages.review import (
     rapid_review,
     recommendations,
     restore_holds,
+    taking_back,
 )
 from services.intake.pages.review.deadlines import facts, holidays
 from services.intake.pages.review.decision import page as decision
@@ -96,6 +97,7 @@ ROOMS = (
     team_page,
     holidays,
     restore_holds,
+    taking_back,
 )
 
 

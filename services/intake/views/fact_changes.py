@@ -4,7 +4,6 @@ What Lockgate did or saw itself, such as sending the pack or publishing, cannot 
 """
 
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.deadlines.facts import (
     BREACH_ENDS,
     INFORMATION_REQUEST_FACTS,
@@ -13,12 +12,9 @@ from services.intake.domain.deadlines.facts import (
     Timeline,
 )
 from services.intake.domain.start.earlier_steps import EXISTING_CASE
-from services.intake.front import Front
-from services.intake.handlers.deadlines import timeline
+from services.intake.handlers.case_records import holding
 from services.intake.review.handlers.publication.publishing import COPIES
-from shared.domain.access.policy import Action, Target
 from shared.ports.unit_of_work import UnitOfWork
-from shared.web.access.guard import may
 
 _F = FactKind
 _OWN_FORM = (_F.AWARE, _F.SIN_WITHDRAWN, _F.REVIEW_LATE_REASON, _F.DELAY_NOTICE, _F.LCSPR_PUBLISHED)
@@ -38,14 +34,10 @@ _PAGES = {
 }
 
 
-def find_fact_changes(front: Front, case: str) -> dict[str, str]:
-    """By id, every fact that holds, with the address where the user can change it, or nothing."""
-    with front.units() as uow:
-        times = timeline(case, uow)
-        is_open = uow.get(Case, case).state is CaseState.OPEN
-        allowed = is_open and may(Action.CASE_MANAGE, Target(case=case))
-        pages = {one.id: _find_page(one, times, uow) if allowed else "" for one in times.holding}
-    return {key: page and f"/cases/{case}/{page}" for key, page in pages.items()}
+def find_change_address(fact: ClockFact, times: Timeline, uow: UnitOfWork) -> str:
+    """Return the address at which the manager changes a fact that holds, or an empty text."""
+    page = _find_page(fact, times, uow)
+    return page and f"/cases/{fact.case}/{page}"
 
 
 def _find_page(fact: ClockFact, times: Timeline, uow: UnitOfWork) -> str:
@@ -58,12 +50,13 @@ def _find_page(fact: ClockFact, times: Timeline, uow: UnitOfWork) -> str:
     if fact.kind in _PAGES or fact.kind in _WITNESSED:
         return _PAGES.get(fact.kind, "")
     if fact.kind is _F.COPIES_SENT:
-        sent = uow.find(CaseRecord, case=fact.case, record_kind=COPIES, order_by="recorded_at")
-        found = [one for one in sent[-1:] if one.outcome == "outside"]
+        found = [one for one in holding(COPIES, fact.case, uow)[-1:] if one.outcome == "outside"]
     else:
         found = uow.find(CaseRecord, case=fact.case, id=fact.evidence)
+    # Of the versions that replaced one, all but the last were taken back.
     while found and not found[0].holds:
-        found = uow.find(CaseRecord, case=fact.case, replaces=found[0].id)
+        later = uow.find(CaseRecord, case=fact.case, replaces=found[0].id, order_by="recorded_at")
+        found = later[-1:]
     return f"{found[0].record_kind}?change={found[0].id}#form" if found else ""
 
 

@@ -11,6 +11,7 @@ from services.intake.handlers.case_records import (
     TO,
     Kind,
     Recording,
+    list_taken_back,
     readable,
     records_at,
     within_reach,
@@ -49,6 +50,7 @@ class Card:
     agency: str = ""
     """Away from its request, what stands for the officer who wrote it."""
     answers: tuple[Answers, ...] = ()
+    is_taken_back: bool = False
 
     @property
     def text(self) -> str:
@@ -108,6 +110,8 @@ def _cards(kind: Kind, at: Recording, target: Target) -> list[Card]:
     asked, form = kind.asks(at) if kind.asks else kind.fields, _form(kind, at, target)
     ids = tuple(record.id for record, _ in records if record.holds)
     checks = [one for one in at.uow.find(TextCheck, record=ids) if not one.clear]
+    is_any_void = len(ids) < len(records)
+    taken_back = list_taken_back(at.case, at.uow) if is_any_void else set()
     cards = []
     for record, values in records:
         own = record.recorded_by == at.by
@@ -121,9 +125,8 @@ def _cards(kind: Kind, at: Recording, target: Target) -> list[Card]:
         change = f"{form}?change={record.id}#form" if changes and listed else ""
         told = [one for one in checks if one.record == record.id and (own or at.reads_unchecked)]
         found = {name: one for name, one in files.items() if one}
-        cards.append(
-            Card(kind, record, asked, values, found, told, change, _agency(kind, record, at))
-        )
+        card = Card(kind, record, asked, values, found, told, change, _agency(kind, record, at))
+        cards.append(replace(card, is_taken_back=record.id in taken_back))
     return cards
 
 

@@ -8,7 +8,7 @@ from functools import partial
 from urllib.parse import urlencode
 
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.cases import Case, CaseState, Threshold
+from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.deadlines import due_dates
 from services.intake.domain.deadlines.clocks import INFORMATION_REQUESTS, ClockCode, ClockState
 from services.intake.domain.decision.decisions import DecisionState
@@ -18,6 +18,7 @@ from services.intake.domain.requests.asking import RequestState
 from services.intake.domain.start.earlier_steps import CONFIRMATION
 from services.intake.front import actor
 from services.intake.handlers.case_records import Recording, holding, values_of
+from services.intake.handlers.thresholds import list_thresholds
 from services.intake.review.handlers.decision.marks import doubts_of, has_doubts
 from services.intake.review.handlers.decision.page import listed
 from services.intake.review.handlers.holds import find_unconfirmed_decision
@@ -302,7 +303,7 @@ def _is_asked_for_view(at: Recording) -> bool:
     if seat is None:
         return False
     answered = [one.recorded_at for one in holding(PARTNER_VIEW, at.case, at.uow, about=seat.value)]
-    answered += [one.recorded_at for one in at.uow.find(Threshold, case=at.case)]
+    answered += [one.recorded_at for one in list_thresholds(at.case, at.uow)]
     return all(one < asked[-1].recorded_at for one in answered)
 
 

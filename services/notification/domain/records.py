@@ -36,7 +36,8 @@ class PackState(StrEnum):
 
     HELD: it must not leave; the pack of a new decision goes instead. SENT: it went by e-mail or
     another way, and stays so when the Panel acknowledges it. REHEARSED: only the practice receiver
-    took it and the site has gone live since, so it waits for the manager's word.
+    took it and the site has gone live since, so it waits for the manager's word. KEPT: she took
+    back a record that had stopped it, so it waits for her word too.
     """
 
     WAITING = "waiting"
@@ -45,6 +46,7 @@ class PackState(StrEnum):
     HELD = "held"
     SENT = "sent"
     REHEARSED = "rehearsed"
+    KEPT = "kept"
 
 
 class Way(StrEnum):

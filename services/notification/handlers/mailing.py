@@ -10,6 +10,7 @@ from services.notification.domain.packs import media_type, pack_id
 from services.notification.domain.records import (
     Contact,
     Delivery,
+    Obstacle,
     Pack,
     PackState,
     Way,
@@ -31,6 +32,7 @@ from shared.ports.panel import Mailbox
 from shared.ports.retry import retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, Vault
+from shared.records.newest import keep_newest
 
 _SENDER = Actor("notification", "deliver-pack")
 _BASE64 = 78 / 57
@@ -184,10 +186,9 @@ def on_pack_noted(event: Event, uow: UnitOfWork) -> None:
     A pack that is held back stays so. Raises Unavailable ``pack-not-yet`` before it is heard of.
     """
     body = event.body
-    found = uow.find(Pack, id=pack_id(body["decision"], body["version"]))
-    if not found:
-        raise Unavailable("pack-not-yet", "The pack for this decision is not ready yet.")
-    pack, at = found[0], datetime.fromisoformat(body["at"])
+    pack, at = _find_noted_pack(event, uow), datetime.fromisoformat(body["at"])
+    if _was_taken_back_later(event, pack, uow):
+        return
     if pack.went_only_to_practice:
         if not body["acknowledged"]:
             pack = forget_delivery(set_aside(pack, uow))
@@ -203,3 +204,48 @@ def on_pack_noted(event: Event, uow: UnitOfWork) -> None:
     elif pack.way == Way.OTHER:
         pack = replace(pack, sent_at=at)
     uow.save(pack)
+
+
+def on_note_taken_back(event: Event, uow: UnitOfWork) -> None:
+    """The manager's word on a pack is now as the event says. This never sends the pack.
+
+    Raises as ``on_pack_noted`` does.
+    """
+    pack = _find_noted_pack(event, uow)
+    if _was_taken_back_later(event, pack, uow):
+        return
+    keep_newest(Obstacle(_name_taking_back(pack), pack.case, "", event.sequence), uow)
+    sent_at, acknowledged_at = (
+        datetime.fromisoformat(at) if at else None
+        for at in (event.body["sent_at"], event.body["acknowledged_at"])
+    )
+    if not pack.receipt:  # The Panel's own receipt is not hers to take back.
+        pack = replace(pack, received_at=acknowledged_at)
+    is_sent_by_lockgate = pack.receipt or pack.rehearsed or pack.way in {Way.MAILBOX, Way.LINK}
+    if is_sent_by_lockgate:
+        uow.save(pack)
+    elif sent_at and pack.state is not PackState.HELD:
+        stop_deliveries(pack, "sent-another-way", uow)
+        uow.save(replace(pack, state=PackState.SENT, way=Way.OTHER, sent_at=sent_at))
+    else:
+        stop_deliveries(pack, "out-of-date", uow)
+        uow.save(replace(forget_delivery(pack), state=PackState.KEPT))
+        unreadable = {"pack": pack.id, "documents": []}
+        uow.emit("pack.readable", case=pack.case, aggregate=pack.id, body=unreadable)
+
+
+def _find_noted_pack(event: Event, uow: UnitOfWork) -> Pack:
+    found = uow.find(Pack, id=pack_id(event.body["decision"], event.body["version"]))
+    if not found:
+        raise Unavailable("pack-not-yet", "The pack for this decision is not ready yet.")
+    return found[0]
+
+
+def _name_taking_back(pack: Pack) -> str:
+    return f"{pack.id}.taken-back"
+
+
+def _was_taken_back_later(event: Event, pack: Pack, uow: UnitOfWork) -> bool:
+    """Events come in any order, and one that takes a note back says all that stood by then."""
+    newest = uow.find(Obstacle, id=_name_taking_back(pack))
+    return bool(newest) and newest[0].sequence > event.sequence

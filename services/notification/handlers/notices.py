@@ -24,7 +24,7 @@ from services.notification.pack.pack_parts import edition_chunks
 from shared.contracts.envelope import Event
 from shared.domain.access.policy import Role
 from shared.domain.errors import LockgateError, Refused, Unavailable
-from shared.domain.organisations.bodies import SITE, Body
+from shared.domain.organisations.bodies import SENDING_TAKEN_BACK, SITE, Body
 from shared.ports.clock import Clock
 from shared.ports.mail import Attachment, Mail, MailSender
 from shared.ports.panel import Mailboxes
@@ -69,12 +69,19 @@ def on_dispatch_requested(event: Event, uow: UnitOfWork, *, clock: Clock) -> Non
 
 
 def on_dispatch_closed(event: Event, uow: UnitOfWork) -> None:
-    """It went another way or is out of date; raises Unavailable before it is heard of."""
+    """It went another way, did not after all, or is out of date.
+
+    Raises Unavailable before it is heard of.
+    """
     found = uow.find(Delivery, id=event.body["dispatch"])
     if not found:
         raise Unavailable("notice-not-yet", "This notice is not ready yet. Try again later.")
-    if found[0].state in _UNSENT:
-        _stop(found[0], event.body["reason"], uow)
+    delivery, reason = found[0], event.body["reason"]
+    if reason == SENDING_TAKEN_BACK:
+        if not uow.get(Notice, delivery.id).sent:
+            uow.save(replace(delivery, state=DeliveryState.PARKED, reason=reason))
+    elif delivery.state in _UNSENT:
+        _stop(delivery, reason, uow)
 
 
 def stop_stale(event: Event, uow: UnitOfWork, *, clock: Clock) -> None:

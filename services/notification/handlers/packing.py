@@ -460,7 +460,7 @@ def sendable(pack_id_: str, units: UnitOfWorkFactory, *, rehearsal: bool = False
             pack = unsealed(pack)
             uow.save(pack)
             uow.commit()
-    if pack.reason:
+    if pack.reason or pack.state is PackState.KEPT:
         raise Conflict("pack-held", "The partnership has stopped this pack. It will not be sent.")
     if pack.state is PackState.WAITING:
         raise Unavailable("pack-annexes-changed", "The pack is being put together again.")

@@ -56,18 +56,18 @@ def forget_delivery(pack: Pack) -> Pack:
 
 
 def send_to_real_panel(case: str, *, by: str, uow: UnitOfWork, vault: Vault) -> None:
-    """Let the case's newest pack, which went only to the practice receiver, be made and sent.
+    """Let the case's newest pack be made and sent, if it waits for the manager's word.
 
     Raises Conflict ``pack-not-rehearsed`` for any other, and ``pack-held`` if it must not leave.
     """
     newest = uow.find(Pack, case=case, order_by="created_at", descending=True, limit=1)
-    if not newest or not newest[0].went_only_to_practice:
-        raise Conflict(
-            "pack-not-rehearsed", "This case has no practice pack that waits to be sent."
-        )
-    waiting = forget_delivery(set_aside(newest[0], uow))
+    if not newest or not (newest[0].went_only_to_practice or newest[0].state is PackState.KEPT):
+        raise Conflict("pack-not-rehearsed", "This case has no pack that waits for you to send it.")
+    is_kept = newest[0].state is PackState.KEPT
+    waiting = forget_delivery(newest[0] if is_kept else set_aside(newest[0], uow))
     if obstacle := obstacle_of(waiting, uow, vault):
         raise Conflict("pack-held", f"This pack cannot be sent. {reason_of(obstacle)}")
     facts = {"actor": by, "pack": waiting.id}
-    vault.log(LogEntry(new_id("send"), "practice-pack-released", case, facts))
+    kind = "pack-hold-lifted" if is_kept else "practice-pack-released"
+    vault.log(LogEntry(new_id("send"), kind, case, facts))
     uow.save(waiting)

@@ -132,8 +132,8 @@ def _case_routes(api: Any, packs: PackDesk) -> None:
     @api.post("/cases/<case>/pack/send")
     @guarded(Action.CASE_MANAGE, get_case_target)
     @api.response(204)
-    def send_practice_pack(case: str) -> None:
-        """Send the Panel a pack that went only to the practice receiver."""
+    def send_waiting_pack(case: str) -> None:
+        """Send the Panel a pack that was only rehearsed, or waits after a taking back."""
         packs.send_to_real_panel(case)
 
 

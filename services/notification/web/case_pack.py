@@ -172,13 +172,14 @@ class PackDesk:
         return File(zip_name(found.reference, draft=draft), chunks)
 
     def send_to_real_panel(self, case: str) -> None:
-        """Send a pack that went only to the practice receiver.
+        """Send a pack that waits for the manager's word.
 
         Raises Conflict ``practice-site``, ``pack-not-rehearsed`` or ``pack-held``.
         """
-        if self.desk.rehearsal:
-            raise Conflict("practice-site", "This is a practice site. It sends the Panel nothing.")
         with self.desk.units() as uow:
+            if self.desk.rehearsal and not uow.count(Pack, case=case, state=PackState.KEPT):
+                practice = "This is a practice site. It sends the Panel nothing."
+                raise Conflict("practice-site", practice)
             practice_packs.send_to_real_panel(
                 case, by=identity().actor, uow=uow, vault=self.desk.vault
             )

@@ -67,7 +67,7 @@ def add(pages: Blueprint, packs: PackDesk) -> None:
 
     @pages.post("/cases/<case>/pack/send")
     @guarded(Action.CASE_MANAGE, get_case_target)
-    def send_practice_pack(case: str) -> Redirect:
+    def send_waiting_pack(case: str) -> Redirect:
         packs.send_to_real_panel(case)
         flash("Lockgate is putting the pack together for the Panel.", "success")
         return redirect(url_for("deliveries.case_pack", case=case), 303)

@@ -203,6 +203,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "nil-return.signed": ("notification.work",),
     "pack.drafted": ("notification.work",),
     "pack.readable": ("storage.facts",),
+    "panel.note-taken-back": ("notification.work",),
     "panel.pack-noted": ("notification.work",),
     "panel.pack-rehearsed": ("intake.work",),
     "panel.pack-sent": ("intake.work",),

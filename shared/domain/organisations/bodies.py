@@ -29,7 +29,10 @@ _NAMES = {
     Body.NSPCC: "NSPCC",
 }
 
+SENDING_TAKEN_BACK = "sending-taken-back"
 NOTICE_REASONS = {
+    SENDING_TAKEN_BACK: "The record that it went another way was taken back. Lockgate sends it "
+    "only if you say so.",
     "ended-after-a-restore": "A manager chose not to send this after a restore from a backup.",
     "notice-no-address": "Lockgate has no email address for this body.",
     "notice-address": "The mail server refuses this body's address. Tell an administrator.",

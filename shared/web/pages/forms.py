@@ -81,8 +81,12 @@ def form_query() -> str:
 
 
 def error_list(errors: Mapping[str, str]) -> list[dict[str, str]]:
-    """The error summary's items, each a link to its field (``id`` equal to the field's name)."""
-    return [
-        {"text": text, "href": f"#{name}"} if name else {"text": text}
-        for name, text in errors.items()
-    ]
+    """Return the error summary's items.
+
+    Each links to the field whose ``id`` is its key, or to a page if its key is an address.
+    """
+    items = []
+    for key, text in errors.items():
+        link = {"href": key if key.startswith("/") else f"#{key}"} if key else {}
+        items.append({"text": text, **link})
+    return items

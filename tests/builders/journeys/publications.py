@@ -1,6 +1,6 @@
 """A report for the public, in a whole installation."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from services.commands.demo.stories.client import Player, wait_for
 from services.commands.demo.stories.judgement import read_changes
@@ -11,12 +11,16 @@ from tests.builders.journeys.own_documents import approve, page, submit
 
 
 def commissioned(story: Story, aware: datetime) -> None:
-    """The partners sign a decision to commission a review."""
+    """The partners sign a decision to commission a review, which they took the day after."""
     story.open_case()
     earlier = {"kind": "aware", "happened_at": aware.isoformat(), "reason": "Known earlier."}
     story.players["manager"].api("POST", f"/api/v1/cases/{story.case}/facts", json=earlier)
     for step in (story.invite, story.fill_register, story.write_decision, story.sign_decision):
         step()
+    decided = {"decided_at": (aware + timedelta(days=1)).isoformat(), "reason": "At a meeting."}
+    story.players["manager"].api(
+        "POST", f"/api/v1/cases/{story.case}/decided-earlier", json=decided
+    )
 
 
 def proved_for_the_public(story: Story, text: str) -> None:

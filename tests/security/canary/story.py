@@ -541,6 +541,7 @@ class Story:
             self.manager, f"{self.first.api}/family-part/contribution", who=self.ids["father-a"]
         )
         self.fill(self.second.manager, f"{self.second.api}/seats", "second", partner="la")
+        self.add_record("taken-back", entry=self.add_record("review-check"))
         later = {"reviewer-removed", "takedown", "publication-ended", "closing"}
         later |= {"existing-case", "passed-on"}  # in a case of their own
         # Nobody can write these: they hold copies from a referral, and the names of staff.

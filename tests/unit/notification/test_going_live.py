@@ -157,3 +157,25 @@ def test_fsck_looks_for_emails_in_the_folder_only_while_they_go_there(tmp_path):
     assert _receivers(replace(live, mail_url=f"file://{tmp_path}/mail/")).mail == {"mail-1": 1}
     assert _receivers(replace(live, mail_url=f"file://{tmp_path}/other")).mail is None
     assert _receivers(live).mail is None
+
+
+@pytest.mark.parametrize("is_note_heard_late", [False, True])
+def test_a_pack_that_did_not_go_another_way_waits_for_the_manager(room: Room, is_note_heard_late):
+    """Taking the record back sends nothing, in whatever order the two events come."""
+    site = MailSite(room, room.mail).people()
+    site.announce()
+    about = {"decision": "dec-1", "version": 1}
+    noted = room.happen(
+        "panel.pack-noted", **about, acknowledged=False, at=room.clock.now().isoformat()
+    )
+    taken_back = room.happen("panel.note-taken-back", **about, sent_at=None, acknowledged_at=None)
+    for event in (taken_back, noted) if is_note_heard_late else (noted, taken_back):
+        room.again(event)
+    site.approve("doc-r")
+    site.approve("doc-h")
+    site.turn()
+    assert list_covers(room) == []
+    assert NOT_WITH_THE_PANEL in site.client("per-manager").get(PAGE).text
+    assert ask(site, f"{PAGE}/send") == 204
+    site.turn()
+    assert len(list_covers(room)) == 1

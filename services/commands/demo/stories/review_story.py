@@ -60,7 +60,13 @@ class ReviewStory(Story):
 
     def begin(self) -> None:
         """Nobody waits for the demo, so the review is recorded as decided a month ago."""
-        decided = {"decided_at": f"{day(-30)}T12:00:00+00:00", "reason": "This is a made-up case."}
+        reason, known_on = "This is a made-up case.", day(-31)
+        facts = self._of_case("manager", "GET", "facts")
+        known = [fact["happened_at"] for fact in facts if fact["kind"] == "aware"]
+        if known and known[-1] > day(-30):  # A decision cannot come before the awareness.
+            aware = {"kind": "aware", "happened_at": f"{known_on}T12:00:00+00:00", "reason": reason}
+            self._of_case("manager", "POST", "facts", json=aware)
+        decided = {"decided_at": f"{day(-30)}T12:00:00+00:00", "reason": reason}
         self.record("manager", "decided-earlier", decided)
         self.told(f"The review is dated a month back; {self._clock('C10')['headline']}")
 

@@ -166,6 +166,11 @@ class Story:
             step()
 
     # --- the manager --------------------------------------------------------------------------
+    @property
+    def known_for_days(self) -> int:
+        """How long ago the local authority became aware."""
+        return 1
+
     def open_case(self) -> None:
         """A case after a serious incident, and the notification that was sent to the Panel."""
         manager = self.players["manager"]
@@ -175,9 +180,9 @@ class Story:
             fresh = [row["case"] for row in self._board() if row["case"]["id"] not in before]
             return fresh[0] if fresh else None
 
-        yesterday = datetime.now(UTC) - timedelta(days=1)
+        aware_at = datetime.now(UTC) - timedelta(days=self.known_for_days)
         body: dict[str, Any] = {
-            "aware_at": yesterday.isoformat(),
+            "aware_at": aware_at.isoformat(),
             "reason": "Recorded the day after.",
         }
         if self.counts_days:

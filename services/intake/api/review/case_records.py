@@ -68,7 +68,7 @@ class NewPaperSchema(Schema):
 
 
 class CaseRecordSchema(Schema):
-    """A record with its values. One that a later record replaced no longer ``holds``."""
+    """A record with its values. One that was replaced or ``taken_back`` no longer ``holds``."""
 
     id = fields.String()
     record_kind = fields.String()
@@ -77,6 +77,7 @@ class CaseRecordSchema(Schema):
     recorded_by = fields.String()
     replaces = fields.String()
     holds = fields.Boolean()
+    taken_back = fields.Boolean()
     values = fields.Dict(keys=fields.String())
     checks = fields.List(fields.Nested(TextCheckSchema))
     answers = fields.List(fields.Dict(keys=fields.String()))
@@ -189,8 +190,8 @@ def _shape(field: Field) -> fields.Field[Any]:
 
 
 def _shown(record: CaseRecord, values: Values) -> dict[str, Any]:
-    names = CaseRecordSchema().fields.keys() - {"values", "checks", "answers"}
-    return {name: getattr(record, name) for name in names} | {"values": values}
+    names = CaseRecordSchema().fields.keys() - {"values", "checks", "answers", "taken_back"}
+    return {name: getattr(record, name) for name in names} | {"values": values, "taken_back": False}
 
 
 def _of_card(card: Card) -> dict[str, Any]:
@@ -204,4 +205,5 @@ def _of_card(card: Card) -> dict[str, Any]:
         for one in card.checks
     ]
     answers = [CaseRecordSchema().dump(_of_card(one)) for one in card.every_answer]
-    return _shown(card.record, card.values) | {"checks": checks, "answers": answers}
+    more = {"checks": checks, "answers": answers, "taken_back": card.is_taken_back}
+    return _shown(card.record, card.values) | more

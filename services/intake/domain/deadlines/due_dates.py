@@ -186,7 +186,12 @@ def breach(aware_at: datetime, calendar: Calendar) -> Due:
 
 
 def latest_copy(publish_on: date, calendar: Calendar) -> date:
-    """C11: the last day to send the Panel, the Secretary of State and Ofsted their copies."""
+    """C11: the last day to send the Panel, the Secretary of State and Ofsted their copies.
+
+    Publishing on a Saturday gains no time: the seventh working day must have come by then.
+    """
+    while not calendar.is_working(publish_on):
+        publish_on -= timedelta(days=1)
     return subtract_working_days(publish_on, COPY_DAYS, calendar)
 
 

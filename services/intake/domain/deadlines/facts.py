@@ -3,6 +3,7 @@
 Facts are append-only: what happened, when it happened, when it was recorded, by whom. A correction
 is a later fact of the same kind; the earlier one stays. A fact that was never true is named, as
 ``evidence``, by a later one of the kind ``TAKEN_BACK``, and counts as if it had not been recorded.
+That one can be taken back in its turn, and the first then counts again.
 """
 
 from collections.abc import Collection, Iterable
@@ -10,8 +11,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from shared.domain.calendar import is_day_only, local_date, start_of_day
-from shared.domain.errors import Conflict, Invalid
+from shared.domain.calendar import is_day_only, local_date
 
 
 class FactKind(StrEnum):
@@ -104,7 +104,7 @@ FACTS = {
     FactKind.COPIES_SENT: "Copies sent before publication",
     FactKind.COPIES_OUTDATED: "New copies needed before publication",
     FactKind.NOT_PUBLISHED: "Decided not to publish",
-    FactKind.TAKEN_DOWN: "Taken down in an emergency",
+    FactKind.TAKEN_DOWN: "Taken down",
     FactKind.REPUBLISHED: "Published again",
     FactKind.PUBLICATION_ENDED: "Taken off the public page",
     FactKind.BREACH_FOUND: "Data breach discovered",
@@ -119,17 +119,19 @@ FACTS = {
 ELSEWHERE = "elsewhere."
 """Begins the id of a fact from before its case was brought in; the id of its record follows."""
 WITH_THE_PANEL = (FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED)
-DATED_BY_DAY: dict[FactKind, tuple[FactKind, ...]] = {
-    FactKind.THRESHOLD_MET: (FactKind.AWARE,),
-    FactKind.THRESHOLD_NOT_MET: (FactKind.AWARE,),
-    FactKind.PANEL_ANSWERED: WITH_THE_PANEL,
-    FactKind.REVIEWER_APPOINTED: (FactKind.LCSPR_DECIDED,),
-    FactKind.REVIEW_CHECKED: (FactKind.LCSPR_DECIDED,),
-    FactKind.CASE_CLOSED: (FactKind.AWARE,),
-    FactKind.CASE_REOPENED: (FactKind.CASE_CLOSED,),
-    **dict.fromkeys(INFORMATION_REQUEST_FACTS, ()),
-}
-"""The facts for which people give a day and no time, each with the facts that it cannot precede."""
+DATED_BY_DAY = frozenset(
+    {
+        FactKind.THRESHOLD_MET,
+        FactKind.THRESHOLD_NOT_MET,
+        FactKind.PANEL_ANSWERED,
+        FactKind.REVIEWER_APPOINTED,
+        FactKind.REVIEW_CHECKED,
+        FactKind.CASE_CLOSED,
+        FactKind.CASE_REOPENED,
+        *INFORMATION_REQUEST_FACTS,
+    }
+)
+"""The facts for which people give a day and no time."""
 _TIME_OPTIONAL = frozenset(
     {
         FactKind.AWARE,
@@ -228,6 +230,7 @@ _BY_EVIDENCE = (
     (FactKind.REQUESTER_ANSWERED, FactKind.REQUESTER_WITHDREW, FactKind.REQUEST_REOPENED),
 )
 """Their ``evidence`` names the breach or request; within each group a later one corrects."""
+OF_A_BREACH_OR_REQUEST = frozenset(kind for group in _BY_EVIDENCE for kind in group)
 _UNDOES = {
     FactKind.THRESHOLD_MET: FactKind.THRESHOLD_NOT_MET,
     FactKind.THRESHOLD_NOT_MET: FactKind.THRESHOLD_MET,
@@ -280,6 +283,19 @@ def _sent_before(aware: ClockFact, fact: ClockFact) -> bool:
     return fact.kind is FactKind.SIN_SENT and fact.happened_at < aware.happened_at
 
 
+def find_taken_back(facts: Iterable[ClockFact]) -> set[str]:
+    """Return the ids of those facts of a case that were taken back."""
+    undone_by: dict[str, list[str]] = {}
+    for fact in facts:
+        if fact.kind is FactKind.TAKEN_BACK:
+            undone_by.setdefault(fact.evidence, []).append(fact.id)
+
+    def is_taken_back(fact_id: str) -> bool:
+        return any(not is_taken_back(undoing) for undoing in undone_by.get(fact_id, ()))
+
+    return set(filter(is_taken_back, undone_by))
+
+
 def drop_taken_back(facts: Iterable[ClockFact]) -> list[ClockFact]:
     """Return one case's facts without those that were taken back, in the order in which they count.
 
@@ -287,7 +303,7 @@ def drop_taken_back(facts: Iterable[ClockFact]) -> list[ClockFact]:
     What a rehearsal reported counts as taken back once the site is live.
     """
     ordered = sorted(leave_out_rehearsals(facts), key=lambda fact: (fact.recorded_at, fact.id))
-    taken_back = {fact.evidence for fact in ordered if fact.kind is FactKind.TAKEN_BACK}
+    taken_back = find_taken_back(ordered)
     elsewhere = [fact for fact in ordered if fact.is_from_elsewhere]
     # Up to 0.6.0 a correction gave every date anew, as a series that replaced the one before.
     elsewhere = [fact for fact in elsewhere if fact.series == elsewhere[-1].series]
@@ -368,6 +384,10 @@ class Timeline:
         """The latest that holds of any of these kinds."""
         return next((fact for fact in reversed(self.holding) if fact.kind in kinds), None)
 
+    def list_answers(self) -> list[ClockFact]:
+        """The facts that would not hold for an awareness that came after them."""
+        return [fact for fact in self.holding if fact.kind in _ANSWERS | _PACK]
+
     def withdrawal(self) -> ClockFact | None:
         """The withdrawal of the notification, unless one was sent again since."""
         gone, sent = self.fact(FactKind.SIN_WITHDRAWN), self.fact(FactKind.SIN_SENT)
@@ -388,72 +408,3 @@ class Timeline:
         """The London date of that fact."""
         fact = self.fact(kind)
         return local_date(fact.happened_at) if fact else None
-
-
-def check_fact(
-    kind: FactKind, happened_at: datetime, now: datetime, reason: str, times: Timeline
-) -> bool:
-    """Whether the fact is back-dated (recorded on a later London day than it happened).
-
-    Raises Invalid ``fact-in-future``, ``fact-before-start`` (a notification before awareness, a
-    withdrawal before the notification), or ``reason-required``: back-dated awareness, a withdrawn
-    notification, a late reason and a delay notice all need one. Raises Conflict ``pack-received``
-    for awareness after a notification whose pack the Panel holds: the case takes no other.
-    """
-    if happened_at > now:
-        raise Invalid("fact-in-future", "The time must not be in the future.")
-    _check_order(kind, happened_at, times)
-    back_dated = local_date(happened_at) < local_date(now)
-    if not reason.strip() and (kind in _NEED_REASON or (kind is FactKind.AWARE and back_dated)):
-        raise Invalid("reason-required", "Give the reason; it is kept with the record.")
-    return back_dated
-
-
-def is_time_needed(kind: FactKind, day: date, times: Timeline) -> bool:
-    """Return whether a fact cannot be put in order without its time of day.
-
-    A fact with no time counts from the start of its day, so it never makes a deadline later.
-    """
-    start = start_of_day(day)
-    if kind is FactKind.AWARE:
-        # News that came after a step of that day starts the deadlines again, and earlier news
-        # does not. Guessing could hide a new duty to notify.
-        known = times.fact(FactKind.AWARE)
-        if known is None or local_date(known.happened_at) == day:
-            return False
-        answers = (fact for fact in times.holding if fact.kind in _ANSWERS | _PACK)
-        return any(local_date(fact.happened_at) == day for fact in answers)
-    before = times.fact(_AFTER.get(kind, FactKind.AWARE))
-    if before is None:
-        return False
-    return local_date(before.happened_at) == day and before.happened_at > start
-
-
-_NEED_REASON = frozenset(
-    {FactKind.SIN_WITHDRAWN, FactKind.REVIEW_LATE_REASON, FactKind.DELAY_NOTICE}
-)
-_AFTER = {
-    FactKind.SIN_SENT: FactKind.AWARE,
-    FactKind.SIN_WITHDRAWN: FactKind.SIN_SENT,
-    FactKind.PANEL_RECEIVED: FactKind.SIN_SENT,
-    FactKind.PANEL_SENT: FactKind.SIN_SENT,
-    FactKind.LCSPR_PUBLISHED: FactKind.LCSPR_DECIDED,
-    FactKind.DELAY_NOTICE: FactKind.LCSPR_DECIDED,
-}
-
-
-def _check_order(kind: FactKind, happened_at: datetime, times: Timeline) -> None:
-    sent, received = times.fact(FactKind.SIN_SENT), times.fact(FactKind.PANEL_RECEIVED)
-    if kind is FactKind.AWARE and sent and received and happened_at > sent.happened_at:
-        raise Conflict(
-            "pack-received",
-            "The Panel already holds the pack of this case. Open a new case for a new incident.",
-        )
-    earlier = _AFTER.get(kind)
-    if earlier is None:
-        return
-    before = times.fact(earlier)
-    if before is None or happened_at < before.happened_at:
-        raise Invalid(
-            "fact-before-start", "Record the earlier step first, and check the times of both steps."
-        )

@@ -30,7 +30,7 @@ def reckon_requests(
     if not own:
         return ()
     both = (uk_wide or calendar).with_holidays(Holiday(*one) for one in calendar.holidays.items())
-    holding = Timeline.of(own).holding
+    holding = [fact for fact in Timeline.of(facts).holding if fact in own]
     return tuple(
         _reckon(
             start,

@@ -13,7 +13,9 @@ from services.intake.domain.deadlines.facts import FactKind
 CHILDREN_IN_FULL = 4
 """The form takes so many children's details, and the others in one text."""
 ADULT, OLDEST_CARE_LEAVER = 18, 24
-CARE_LEAVER, BY_MISTAKE = "care-leaver-death", "mistake"
+CARE_LEAVER = "care-leaver-death"
+BY_MISTAKE = "mistake"
+"""The part of a child whom a record from 0.7.0 or earlier leaves out of the notification."""
 PARENTS_HINT = "One on each line. For example, Mother: Jo Bloggs, 27/3/1995, 1 High Street, AB1 2CD"
 SIBLINGS_HINT = "One on each line. For example, Brother: Sam Bloggs, 27/3/2020, safe with an aunt"
 
@@ -146,7 +148,6 @@ CHILD = (
             ("died", "Died"),
             ("harmed", "Was seriously harmed"),
             ("harmed-another", "Seriously harmed somebody else"),
-            (BY_MISTAKE, "Added by mistake", "They are left out of the notification"),
         ),
     ),
     Field("name", "Full name", hint="Leave empty if the child has no name yet, or it is not known"),

@@ -100,6 +100,7 @@ HELD_FILE = Kind(
             ),
         ),
     ),
+    stands="It closed or released a file that may be about the wrong child.",
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
     button="Record my decision",

@@ -116,6 +116,7 @@ DELETION = Kind(
             options=(("yes", "Yes, delete it"), ("no", "No, keep it closed")),
         ),
     ),
+    stands="It is an agreement to delete. Answer again instead.",
     writes=Action.DESTRUCTION_CONFIRM,
     reads=Action.DECISION_SEE,
     button="Record my answer",

@@ -114,8 +114,7 @@ def add_kind(
                 consequences = kind.leads_to(added, at) if kind.leads_to else ""
                 uow.commit()
         except (Invalid, Conflict) as error:
-            other = {kind.happened if error.code.startswith("fact-") else "": error.message}
-            errors = error.errors if isinstance(error, WrongFields) else other
+            errors = error.errors if isinstance(error, WrongFields) else {"": error.message}
             refused = Form({}, sent_as_typed(kind.fields, sent), errors)
             if render_whole:
                 return render_whole(address["case"], refused), 422

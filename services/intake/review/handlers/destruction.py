@@ -35,6 +35,7 @@ DESTRUCTION = Kind(  # It has no form: only storage's events make one.
     writes=Action.SERVICE_CALL,
     reads=Action.RETENTION_SEE,
     outcome="state",
+    stands="Withdraw the proposal on the page of retention.",
     about=lambda values, _: str(values["part"]),
 )
 # Requests for information, breaches and takedowns are no steps: they can come years after the end.

@@ -28,6 +28,7 @@ CONTACT = Kind(
     "Relatives see the name of this case\N{RIGHT SINGLE QUOTATION MARK}s first manager as their "
     "contact. They find this number where they write to you.",
     (Field("telephone", "Telephone number", hint="Give a work number. Every relative sees it."),),
+    stands="It is a setting. Change it.",
     writes=Action.CASE_MANAGE,
     reads=Action.CASE_MANAGE,
     button="Save the number",

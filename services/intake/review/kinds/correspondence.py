@@ -13,14 +13,17 @@ from services.intake.domain.case_records import (
 from services.intake.domain.cases import Case
 from services.intake.domain.deadlines.clocks import ClockCode
 from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.deadlines.order import Step, place_after
 from services.intake.domain.dispatch import UNSENT, Dispatch, DispatchState
 from services.intake.domain.next_step import Status
-from services.intake.handlers.case_records import Kind, Link, Notice, Recording, holding
+from services.intake.handlers.case_records import Kind, Link, Notice, Recording, holding, values_of
 from services.intake.handlers.deadlines import clocks_of, timeline
+from services.intake.handlers.record_dates import Dated
 from services.intake.review.handlers.correspondence.dispatch import (
     call_off,
     dispatch,
     stand,
+    take_back_sending,
     went_another_way,
 )
 from services.intake.review.handlers.holds import (
@@ -139,12 +142,20 @@ def _asks_which(at: Recording) -> tuple[Field, ...]:
     return (replace(_NOTICES, options=options), *HOW_SENT)
 
 
+def _list_writing(values: Values, at: Recording) -> list[Step]:
+    page = f"/cases/{at.case}/correspondence"
+    notices = at.uow.find(Dispatch, id=values["notices"])
+    return [Step("The notice was written", notice.created_at, page) for notice in notices]
+
+
 def _sent(_: CaseRecord, values: Values, at: Recording) -> None:
-    chosen = at.uow.find(Dispatch, id=values["notices"])
-    written, when = max(one.created_at for one in chosen), datetime.fromisoformat(values["sent_at"])
-    if when < written.replace(second=0, microsecond=0):
-        raise WrongFields({"sent_at": "The time must be after the notice was written"})
-    went_another_way(chosen, max(when, written), at)
+    when = place_after(datetime.fromisoformat(values["sent_at"]), _list_writing(values, at))
+    went_another_way(at.uow.find(Dispatch, id=values["notices"]), when, at)
+
+
+def _take_back_sent(record: CaseRecord, at: Recording) -> None:
+    (values,) = values_of([record], at.desk)
+    take_back_sending(at.uow.find(Dispatch, id=values["notices"]), at, is_still_owed=True)
 
 
 def _all_gone(at: Recording) -> Status:
@@ -217,6 +228,7 @@ KINDS = (
                 hint="For example, a reporting restriction, or a request from the police.",
             ),
         ),
+        lifts="What only these proceedings held back can then go to the family or the public.",
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
         many=True,
@@ -271,6 +283,7 @@ KINDS = (
                 ahead=True,
             ),
         ),
+        stands="Lockgate emails this notice. Send another to put it right.",
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
         many=True,
@@ -302,7 +315,10 @@ KINDS = (
         asks=_asks_which,
         about=lambda values, _: values["notices"][0],
         barred=lambda at: "" if _unsent(at) else "No notice is waiting to be sent.",
+        dates=(Dated(None, "sent_at", follows=_list_writing),),
+        causes=(FactKind.COPIES_SENT, FactKind.NOT_PUBLISHED),
         then=_sent,
+        taken_back=_take_back_sent,
         shown_on="/correspondence",
     ),
 )

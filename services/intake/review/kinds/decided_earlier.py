@@ -7,6 +7,7 @@ from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.next_step import Status
 from services.intake.handlers.case_records import Kind, Recording, holding
 from services.intake.handlers.deadlines import load_facts
+from services.intake.handlers.record_dates import Dated
 from services.intake.review.handlers.local_review.commissioned import not_commissioned
 from shared.domain.access.policy import Action
 
@@ -35,8 +36,7 @@ KINDS = (
         reads=Action.DECISION_SEE,
         button="Record the date",
         done="The six months count from that date.",
-        happened="decided_at",
-        facts={"": FactKind.LCSPR_DECIDED},
+        dates=(Dated(FactKind.LCSPR_DECIDED, "decided_at"),),
         barred=not_commissioned,
         check=_check,
         shown_on="/review",

@@ -49,6 +49,7 @@ KINDS = (
         "The manager has recorded a decision that was taken outside Lockgate. Check it against "
         "your own records. Nothing is published on it until a partner confirms it.",
         (_DECISION,),
+        stands="It is a partner's agreement.",
         writes=Action.DECISION_SIGN,
         reads=Action.DECISION_SEE,
         button="Confirm",

@@ -97,6 +97,7 @@ KINDS = (
         "reason. They keep what they have, but get nothing new except an answer to subject access, "
         "until the manager lifts the hold. The manager is reminded on the date that you give.",
         (_WHO, *_REST),
+        lifts="What only this entry held back can then go to the family.",
         writes=Action.REVIEW_WRITE,
         reads=Action.REVIEW_WRITE,
         button="Save the reason",

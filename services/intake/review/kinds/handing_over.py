@@ -8,6 +8,7 @@ from services.intake.domain.case_records import CaseRecord, Field, FieldType, Va
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.deadlines.clocks import ClockCode, ClockState, ClockView, is_over
 from services.intake.domain.deadlines.facts import WITH_THE_PANEL, FactKind
+from services.intake.domain.deadlines.order import Step
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers.case_records import Kind, Recording
 from services.intake.handlers.deadlines import (
@@ -15,6 +16,7 @@ from services.intake.handlers.deadlines import (
     timeline,
 )
 from services.intake.handlers.doubted_children import list_handed_children
+from services.intake.handlers.record_dates import Dated
 from services.intake.review.handlers.duplicates.handed_dates import hand_over_dates
 from services.intake.review.handlers.duplicates.handed_over import (
     HANDED_OVER,
@@ -196,13 +198,17 @@ def _tell_referrer(record: CaseRecord, _values: Values, at: Recording) -> None:
     tell_referrer(at.case, at.uow, f"referral-{record.record_kind}")
 
 
+def _list_awareness(_values: Values, at: Recording) -> list[Step]:
+    aware = timeline(at.case, at.uow).fact(_F.AWARE)
+    return [Step.of(aware)] if aware else []
+
+
 _closing = partial(
     Kind,
     writes=Action.CASE_MANAGE,
     reads=Action.CASE_MANAGE,
     button="Close this case",
     done="The case is closed.",
-    facts={"": _F.CASE_CLOSED},
     barred=_refuse_closed,
 )
 KINDS = (
@@ -221,7 +227,9 @@ KINDS = (
         button="Compare the children",
         asks=_ask_case,
         check=_check_duties,
+        dates=(Dated(_F.CASE_CLOSED),),
         then=_hand_over,
+        stands="It gave the other case its referral. Open this case again instead.",
     ),
     _closing(
         PASSED_ON,
@@ -233,6 +241,7 @@ KINDS = (
             Field("accepted_by", "Who accepted it, and how?", missing="Enter who accepted it"),
             Field("accepted_on", "When did they accept it?", FieldType.DAY, "Enter the date"),
         ),
+        dates=(Dated(_F.CASE_CLOSED), Dated(None, "accepted_on", follows=_list_awareness)),
         then=_tell_referrer,
     ),
 )

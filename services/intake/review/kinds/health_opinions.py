@@ -94,6 +94,8 @@ HEALTH_OPINION = Kind(
     about=lambda values, _: str(values[TO.name]),
     barred=_find_bar,
     then=lambda _record, _values, at: announce_case(at),
+    lifts="Documents that only this opinion kept back can then go to the requester.",
+    taken_back=lambda _record, at: announce_case(at),
     shown_on="/information-requests",
     done="The opinion has been recorded.",
 )

@@ -1,7 +1,7 @@
 """Subject access and freedom of information requests: receipt, more time, answer and closure."""
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -9,9 +9,10 @@ from typing import Any
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
 from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.deadlines.order import Step
 from services.intake.handlers.case_records import TO, Kind, Notice, Recording
-from services.intake.handlers.deadlines import NewFact, record_fact
 from services.intake.handlers.doubted_children import list_offered_labels
+from services.intake.handlers.record_dates import Dated
 from services.intake.review.handlers.holds import announce_request_hold
 from services.intake.review.handlers.information_requests.answers import (
     NEITHER,
@@ -37,7 +38,10 @@ from services.intake.review.handlers.information_requests.refusal_notices import
     QUALIFIED,
     REFUSED,
 )
-from services.intake.review.handlers.information_requests.requesters import announce_case
+from services.intake.review.handlers.information_requests.requesters import (
+    announce_case,
+    announce_taken_back,
+)
 from services.intake.review.handlers.publication.public_reviews import PUBLIC
 from shared.domain.access.policy import Action, Role
 from shared.domain.calendar import in_words, start_of_day
@@ -45,18 +49,6 @@ from shared.domain.copies.audience import RELATIVE_LABEL
 from shared.domain.ids import new_id
 
 _F = FactKind
-_FACTS: Mapping[str, FactKind] = {
-    SUBJECT_ACCESS: _F.SAR_RECEIVED,
-    FOI: _F.FOI_RECEIVED,
-    CLARIFICATION: _F.CLARIFICATION_ASKED,
-    "extended": _F.ANSWER_EXTENDED,
-    "cancelled": _F.EXTENSION_CANCELLED,
-    "answered": _F.REQUESTER_ANSWERED,
-    "answered-outside": _F.REQUESTER_ANSWERED,
-    "withdrawn": _F.REQUESTER_WITHDREW,
-    "reopened": _F.REQUEST_REOPENED,
-}
-"""By the outcome of a record, or else its kind, what the clock learns."""
 
 
 def _ask_day(label: str, hint: str = "") -> Field:
@@ -88,17 +80,18 @@ def _identify_request(_: Values, at: Recording) -> str:
     return changed[0].about if changed else new_id("ask")
 
 
-def _update_clock(record: CaseRecord, values: Values, at: Recording) -> None:
-    """Record the days as facts, and tell the other services which requests are open."""
-    kind = _FACTS[record.outcome or record.record_kind]
-    for fact, day in ((kind, values["on"]), (_F.CLARIFICATION_RECEIVED, values.get("replied_on"))):
-        if day:
-            given = NewFact(fact, start_of_day(date.fromisoformat(day)), evidence=record.about)
-            record_fact(at.case, given, by=at.by, uow=at.uow, desk=at.desk)
+def _announce(record: CaseRecord, at: Recording) -> None:
+    """Tell the other services which requests are open."""
     if record.record_kind in {SUBJECT_ACCESS, FOI, CLOSURE}:
         announce_request_hold(at)
     if record.record_kind in {SUBJECT_ACCESS, CLOSURE}:
         announce_case(at)
+
+
+def _announce_without(record: CaseRecord, at: Recording) -> None:
+    _announce(record, at)
+    if record.record_kind == SUBJECT_ACCESS and not record.replaces:
+        announce_taken_back(record.about, at)
 
 
 def _require_in_time(values: Values, fact: FactKind, at: Recording) -> None:
@@ -110,8 +103,11 @@ def _require_in_time(values: Values, fact: FactKind, at: Recording) -> None:
 
 def _check_clarification(_: InformationRequest, values: Values, at: Recording) -> None:
     _require_in_time(values, _F.CLARIFICATION_ASKED, at)
-    if values["replied_on"] and values["replied_on"] < values["on"]:
-        raise WrongFields({"replied_on": "The reply cannot be before you asked"})
+
+
+def _list_asking(values: Values, _: Recording) -> list[Step]:
+    asked_at = start_of_day(date.fromisoformat(values["on"]))
+    return [Step("When you asked", asked_at, "on", is_day_only=True)]
 
 
 def _check_extension(_: InformationRequest, values: Values, at: Recording) -> None:
@@ -152,7 +148,9 @@ _declare_request = partial(
     done="The request has been recorded. Nothing in this case can be destroyed while it is open.",
     about=_identify_request,
     tells=Notice("information-requested", (Role.REDACTION_OFFICER, Role.REDACTION_APPROVER)),
-    then=_update_clock,
+    then=lambda record, _values, at: _announce(record, at),
+    lifts="It no longer stops destruction, or holds back health records from the requester.",
+    taken_back=_announce_without,
 )
 
 
@@ -175,8 +173,6 @@ def _declare_step(
         (asked,) = (one for one in list_requests(at) if one.id == values[TO.name])
         if asked.clock.stopped_on and name != CLOSURE:
             raise WrongFields({TO.name: "This request is closed. Open it again first"})
-        if "on" in values and values["on"] < asked.received["on"]:
-            raise WrongFields({"on": "The date cannot be before the request was received"})
         check(asked, values, at)
 
     return _declare(
@@ -200,6 +196,7 @@ KINDS = (
         "protection officer.",
         (_WHO, _WHOSE, _WHAT, _SAR_DAY),
         asks=_ask_subject_access,
+        dates=(Dated(_F.SAR_RECEIVED, "on"),),
     ),
     _declare_request(
         FOI,
@@ -207,6 +204,7 @@ KINDS = (
         "Whoever asks, treat the answer as public. You have 20 working days. Check with your data "
         "protection officer which partner must answer.",
         (_WHO, _WHAT, _ask_day("When was it received?")),
+        dates=(Dated(_F.FOI_RECEIVED, "on"),),
     ),
     _declare_step(
         CLARIFICATION,
@@ -218,7 +216,10 @@ KINDS = (
             Field("replied_on", "When did they reply?", FieldType.DAY),
         ),
         _check_clarification,
-        then=_update_clock,
+        dates=(
+            Dated(_F.CLARIFICATION_ASKED, "on"),
+            Dated(_F.CLARIFICATION_RECEIVED, "replied_on", follows=_list_asking),
+        ),
     ),
     _declare_step(
         EXTENSION,
@@ -239,7 +240,10 @@ KINDS = (
         ),
         _check_extension,
         outcome="state",
-        then=_update_clock,
+        dates=(
+            Dated(_F.ANSWER_EXTENDED, "on", outcomes=("extended",)),
+            Dated(_F.EXTENSION_CANCELLED, "on", outcomes=("cancelled",)),
+        ),
     ),
     _declare_step(
         ANSWER,
@@ -314,7 +318,7 @@ KINDS = (
                 options=(
                     ("answered", "They have the approved answer"),
                     ("answered-outside", "It was answered outside Lockgate"),
-                    ("withdrawn", "It was withdrawn, or recorded by mistake"),
+                    ("withdrawn", "It was withdrawn"),
                     ("reopened", "It is open again"),
                 ),
             ),
@@ -325,6 +329,12 @@ KINDS = (
         ),
         _check_closure,
         outcome="state",
-        then=_update_clock,
+        dates=(
+            Dated(_F.REQUESTER_ANSWERED, "on", outcomes=("answered", "answered-outside")),
+            Dated(_F.REQUESTER_WITHDREW, "on", outcomes=("withdrawn",)),
+            Dated(_F.REQUEST_REOPENED, "on", outcomes=("reopened",)),
+        ),
+        then=lambda record, _values, at: _announce(record, at),
+        taken_back=_announce,
     ),
 )

@@ -186,6 +186,7 @@ KINDS = (
             Field("learned", HEADINGS["learned"], FieldType.TEXT, "Enter what you have learned"),
             Field("to_do", HEADINGS["to_do"], FieldType.TEXT, "Enter what people should do now"),
         ),
+        stands="It is a text with versions. Write a new one.",
         writes=Action.REVIEW_WRITE,
         reads=Action.REVIEW_WRITE,
         done="The briefing is saved. It is not shared until it is sent and approved.",

@@ -135,6 +135,7 @@ KINDS = (
         "Each document is redacted and approved in the usual way. Then its readers find it with "
         "their other documents.",
         (_WHICH, _PAPER),
+        stands="Its file is a document now. Upload a new version, or withdraw the document.",
         writes=Action.REVIEW_CONDUCT,
         reads=Action.REVIEW_SEE,
         many=True,

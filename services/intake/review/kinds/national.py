@@ -63,6 +63,7 @@ KINDS = (
         "Your answer is for one version of the scope and methodology. The Panel reads your comment "
         "once Lockgate has checked that it names nobody.",
         TERMS_AGREED.fields,
+        stands="It is a partner's agreement.",
         writes=Action.DECISION_SIGN,
         reads=Action.DECISION_SEE,
         button="Send your answer",

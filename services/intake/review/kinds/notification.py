@@ -1,7 +1,6 @@
 """What the notification pack is made of, and telling the partners of the notification."""
 
 from collections.abc import Mapping
-from datetime import datetime
 from functools import partial
 
 from services.intake.domain.case_records import (
@@ -15,7 +14,8 @@ from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.start import notification_form as form
 from services.intake.handlers.case_records import Kind, Recording, add_record, values_of
-from services.intake.handlers.deadlines import NewFact, record_fact, timeline
+from services.intake.handlers.deadlines import timeline
+from services.intake.handlers.record_dates import Dated
 from services.intake.people.handlers import directory
 from services.intake.people.records import Person
 from services.intake.review.handlers.decision.completing import settle_differences
@@ -81,8 +81,6 @@ def _check_ages(field: str, at: Recording, **new: Values) -> None:
 
 
 def _check_child(child: Values, at: Recording) -> None:
-    if child["part"] == form.BY_MISTAKE:
-        return
     if child["born_on"] and child["expected_on"]:
         raise WrongFields({"expected_on": "Enter a date of birth or an expected date, not both"})
     if child["died_on"] and child["died_on"] < child["born_on"]:
@@ -114,19 +112,11 @@ def _check_telling(told: Values, at: Recording) -> None:
     errors = {name: said for name, said in missing.items() if not told[name]}
     if errors:
         raise WrongFields(errors)
-    aware = timeline(at.case, at.uow).fact(FactKind.AWARE)
-    if aware and datetime.fromisoformat(told["told_at"]) < aware.happened_at:
-        wrong = "This cannot be before the local authority became aware"
-        raise WrongFields({"told_at": f"{wrong}. On the same day, enter the time"})
 
 
 def _tell(record: CaseRecord, told: Values, at: Recording) -> None:
     if told["way"] == "email":
         tell_partners(at.case, record.id, by=at.by, uow=at.uow, desk=at.desk)
-        return
-    when = datetime.fromisoformat(told["told_at"])
-    fact = NewFact(FactKind.PARTNERS_TOLD, when, evidence=record.id)
-    record_fact(at.case, fact, by=at.by, uow=at.uow, desk=at.desk)
 
 
 AWARENESS = Kind(
@@ -161,7 +151,9 @@ KINDS = (
         writes=Action.CLOCK_RECORD,
         reads=Action.DECISION_SEE,
         outcome="kind",
-        facts=form.NOTIFICATION_FACTS,
+        dates=tuple(
+            Dated(fact, outcomes=(kind,)) for kind, fact in form.NOTIFICATION_FACTS.items()
+        ),
         check=_check_kind,
         shown_on=_PACK,
     ),
@@ -175,6 +167,7 @@ KINDS = (
         reads=Action.DECISION_SEE,
         check=lambda values, at: _check_ages("happened_on", at, incident=values),
         then=lambda _record, _values, at: settle_differences(at.case, at.uow, at.desk),
+        taken_back=lambda _record, at: settle_differences(at.case, at.uow, at.desk),
         shown_on=_PACK,
     ),
     Kind(
@@ -189,6 +182,7 @@ KINDS = (
         many=True,
         check=_check_child,
         then=lambda _record, _values, at: settle_differences(at.case, at.uow, at.desk),
+        taken_back=lambda _record, at: settle_differences(at.case, at.uow, at.desk),
         shown_on=_PACK,
         again="Add another child",
     ),
@@ -232,6 +226,8 @@ KINDS = (
         button="Continue",
         done="Lockgate has recorded that the partners are told.",
         outcome="way",
+        dates=(Dated(FactKind.PARTNERS_TOLD, "told_at", outcomes=("otherwise",)),),
+        stands=lambda record, _: "Lockgate emailed them." if record.outcome == "email" else "",
         check=_check_telling,
         then=_tell,
     ),
@@ -243,7 +239,7 @@ PARTS = {one.name: one for one in KINDS if one.shown_on == _PACK and one is not 
 
 def is_begun(at: Recording) -> bool:
     """Whether any part of the notification is saved."""
-    return at.uow.count(CaseRecord, case=at.case, record_kind=tuple(PARTS)) > 0
+    return at.uow.count(CaseRecord, case=at.case, record_kind=tuple(PARTS), holds=True) > 0
 
 
 def qualify_field(part: str, field: str) -> str:

@@ -23,7 +23,7 @@ from services.intake.handlers.case_records import (
     unanswered,
 )
 from services.intake.handlers.deadlines import all_clocks_of
-from services.intake.handlers.fact_dates import record_dated_fact
+from services.intake.handlers.record_dates import Dated
 from services.intake.review.handlers.local_review.commissioned import not_commissioned
 from services.intake.review.handlers.local_review.reviewers import appointed
 from shared.domain.access.policy import Action, Role
@@ -35,10 +35,6 @@ _DAY = Field("checked_on", "When was it checked?", FieldType.DAY, today=True)
 def _check(values: Values, _: Recording) -> None:
     if "no" in {values["on_time"], values["quality"]} and not values["note"]:
         raise WrongFields({"note": "Enter what will be done about it"})
-
-
-def _checked(record: CaseRecord, values: Values, at: Recording) -> None:
-    record_dated_fact(FactKind.REVIEW_CHECKED, _DAY, record, values, at, corrects=bool(at.changes))
 
 
 def _checks(at: Recording) -> Status | tuple[Status, str]:
@@ -111,7 +107,7 @@ KINDS = (
         outcome="on_time",
         barred=not_commissioned,
         check=_check,
-        then=_checked,
+        dates=(Dated(FactKind.REVIEW_CHECKED, _DAY.name),),
         section="work",
         order=10,
         status=_checks,
@@ -160,6 +156,7 @@ KINDS = (
         "The manager and the partners read your answer. To send a draft, use Upload a draft "
         "instead.",
         (Field("words", "Answer", FieldType.TEXT, "Enter the answer"),),
+        stands="The partners can already read it. Change it, or answer again.",
         writes=Action.REVIEW_CONDUCT,
         reads=Action.REVIEW_SEE,
         many=True,

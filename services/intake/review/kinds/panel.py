@@ -1,14 +1,18 @@
 """What a person knows of the pack: that it went another way, that the Panel acknowledged it."""
 
+from dataclasses import replace
 from datetime import datetime
 
 from services.intake.domain.case_records import Field, FieldType, Values, WrongFields
 from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.decision.decisions import Decision, DecisionState
 from services.intake.handlers.case_records import Kind, Recording
 from services.intake.handlers.deadlines import timeline
-from services.intake.review.handlers.panel.pack_sent import note_pack
+from services.intake.handlers.record_dates import Dated
+from services.intake.review.handlers.panel.pack_sent import note_pack, take_back_note
 from services.intake.review.kinds.correspondence import HOW_SENT
 from shared.domain.access.policy import Action
+from shared.domain.calendar import LONDON, in_words, local_date
 
 
 def _not_notified(at: Recording) -> str:
@@ -23,11 +27,46 @@ def _not_sent(at: Recording) -> str:
     return "The pack has not been sent yet. If it went another way, record that first."
 
 
-def _after_sending(values: Values, at: Recording) -> None:
-    sent = timeline(at.case, at.uow).fact(FactKind.PANEL_SENT)
-    acknowledged = datetime.fromisoformat(values["acknowledged_at"])
-    if sent and acknowledged < sent.happened_at.replace(second=0, microsecond=0):
-        raise WrongFields({"acknowledged_at": "The time must be after the pack was sent"})
+_BEFORE_SIGNING = Field(
+    "before_signing",
+    "Did it go before the partners signed in Lockgate?",
+    FieldType.CHOICES,
+    options=(("yes", "Yes, it went without their signatures in Lockgate"),),
+)
+_NOTE = Field("note", "Note", FieldType.TEXT, hint="For example, who sent it and to whom.")
+
+
+def _find_signing(at: Recording) -> datetime | None:
+    """Return when the partners first completed a decision here."""
+    signed = at.uow.find(Decision, case=at.case, state=DecisionState.COMPLETE)
+    return min(
+        (decision.completed_at for decision in signed if decision.completed_at), default=None
+    )
+
+
+def _ask_how_sent(at: Recording) -> tuple[Field, ...]:
+    signed_at = _find_signing(at)
+    if signed_at is None:
+        return (*HOW_SENT, _NOTE)
+    hint = f"They finished signing on {_describe_time(signed_at)}."
+    return (*HOW_SENT, replace(_BEFORE_SIGNING, hint=hint), _NOTE)
+
+
+def _describe_time(instant: datetime) -> str:
+    return f"{in_words(local_date(instant))} at {instant.astimezone(LONDON):%H:%M}"
+
+
+def _warn_if_before_signing(values: Values, at: Recording) -> None:
+    """The partners may have signed on paper first, so such a date can be true."""
+    signed_at, sent_at = _find_signing(at), datetime.fromisoformat(values["sent_at"])
+    if signed_at is None or values[_BEFORE_SIGNING.name]:
+        return
+    if sent_at < signed_at.replace(second=0, microsecond=0):
+        wrong = (
+            f"{_describe_time(sent_at)} is before the partners finished signing, on "
+            f"{_describe_time(signed_at)}. Correct the date, or confirm that it went before then"
+        )
+        raise WrongFields({_BEFORE_SIGNING.name: wrong})
 
 
 KINDS = (
@@ -37,17 +76,16 @@ KINDS = (
         "This records the rapid review as sent, which ends its deadline. If the partners have "
         "signed and Lockgate has "
         "not sent the pack yet, it will not send it.",
-        (
-            *HOW_SENT,
-            Field("note", "Note", FieldType.TEXT, hint="For example, who sent it and to whom."),
-        ),
+        (*HOW_SENT, _BEFORE_SIGNING, _NOTE),
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
         button="Record as sent",
         done="Lockgate has recorded that the pack went another way.",
         outcome="way",
-        happened="sent_at",
-        facts=dict.fromkeys(("email", "file-transfer", "post"), FactKind.PANEL_SENT),
+        dates=(Dated(FactKind.PANEL_SENT, "sent_at"),),
+        asks=_ask_how_sent,
+        check=_warn_if_before_signing,
+        taken_back=take_back_note,
         barred=_not_notified,
         then=lambda _record, values, at: note_pack(at.case, values["sent_at"], at.uow),
     ),
@@ -69,10 +107,10 @@ KINDS = (
         reads=Action.DECISION_SEE,
         button="Record the acknowledgement",
         done="The acknowledgement has been recorded.",
-        happened="acknowledged_at",
-        facts={"": FactKind.PANEL_RECEIVED},
+        dates=(Dated(FactKind.PANEL_RECEIVED, "acknowledged_at"),),
+        needs="pack-sent",
+        taken_back=take_back_note,
         barred=_not_sent,
-        check=_after_sending,
         then=lambda record, values, at: note_pack(
             at.case, values["acknowledged_at"], at.uow, acknowledgement=record.id
         ),

@@ -4,7 +4,6 @@ The secretariat enters them, or the manager records them from the Panel's letter
 """
 
 from dataclasses import replace
-from datetime import date
 
 from services.intake.domain import panel_answers
 from services.intake.domain.case_records import (
@@ -12,17 +11,15 @@ from services.intake.domain.case_records import (
     Field,
     FieldType,
     Values,
-    WrongFields,
 )
 from services.intake.domain.deadlines.facts import WITH_THE_PANEL, FactKind
 from services.intake.domain.next_step import Status
 from services.intake.domain.panel_answers import ANSWERS, LOCAL, Exchange
 from services.intake.handlers.case_records import Kind, Recording, holding
 from services.intake.handlers.deadlines import timeline
-from services.intake.handlers.fact_dates import record_dated_fact
+from services.intake.handlers.record_dates import Dated
 from services.intake.notices import send_notice
 from shared.domain.access.policy import Action
-from shared.domain.calendar import local_date
 from shared.domain.document_names import PANEL_LETTER
 
 _DAY = Field("answered_on", "What is its date?", FieldType.DAY, "Enter the date")
@@ -46,15 +43,7 @@ def _not_sent(at: Recording) -> str:
     return "The pack has not been sent yet. If it went another way, record that first."
 
 
-def _after_the_pack(values: Values, at: Recording) -> None:
-    sent = timeline(at.case, at.uow).first(WITH_THE_PANEL)
-    if sent and date.fromisoformat(values[_DAY.name]) < local_date(sent.happened_at):
-        raise WrongFields({_DAY.name: "The date must not be before the pack was sent"})
-
-
-def _answered(record: CaseRecord, values: Values, at: Recording) -> None:
-    """Stop C8, and tell the managers and partners."""
-    record_dated_fact(FactKind.PANEL_ANSWERED, _DAY, record, values, at, corrects=bool(at.changes))
+def _tell_partnership(record: CaseRecord, _values: Values, at: Recording) -> None:
     partners = dict(at.desk.staff.signatories(at.case, at.uow))
     people = {*at.desk.staff.managers(at.case, at.uow), *partners} - {at.by}
     notice = "panel-suggests-review" if record.outcome == LOCAL else record.record_kind
@@ -110,8 +99,8 @@ ANSWER: Kind = Kind(
     outcome="answer",
     asks=lambda at: _with_letter(ANSWER.fields, at),
     barred=_not_sent,
-    check=_after_the_pack,
-    then=_answered,
+    dates=(Dated(FactKind.PANEL_ANSWERED, _DAY.name),),
+    then=_tell_partnership,
     section="panel",
     order=1,
     status=_answer,
@@ -141,8 +130,8 @@ QUERY: Kind = Kind(
     again="Record another query",
     asks=lambda at: _with_letter(QUERY.fields, at),
     barred=_not_sent,
-    check=_after_the_pack,
-    then=_answered,
+    dates=(Dated(FactKind.PANEL_ANSWERED, _DAY.name),),
+    then=_tell_partnership,
     section="panel",
     order=2,
     status=_queries,
@@ -163,6 +152,7 @@ REPLY = Kind(
             hint="Use labels such as Child A instead of names.",
         ),
     ),
+    stands="The secretariat can already read it. Change it, or send another reply.",
     writes=Action.REVIEW_WRITE,
     reads=Action.PANEL_ANSWER_SEE,
     many=True,

@@ -11,16 +11,20 @@ from services.intake.domain.case_records import (
 )
 from services.intake.domain.deadlines.due_dates import earliest_publication
 from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.deadlines.order import Step, list_earlier_steps
 from services.intake.domain.documents.accepted import EditionNote, EditionState
 from services.intake.domain.next_step import Status
-from services.intake.domain.publication import Outcome, Publication
+from services.intake.domain.publication import PUBLISHED_AS, Outcome, Publication
 from services.intake.handlers.case_records import Kind, Link, Recording, holding, values_of
-from services.intake.handlers.deadlines import NewFact, record_fact, timeline
+from services.intake.handlers.deadlines import timeline
+from services.intake.handlers.record_dates import Dated
 from services.intake.notices import send_notice
 from services.intake.review.handlers.correspondence.dispatch import (
     Body,
     call_off,
     dispatch,
+    dispatches_of,
+    take_back_sending,
     went_another_way,
 )
 from services.intake.review.handlers.holds import IDENTIFIES, TAKEDOWN, find_unconfirmed_decision
@@ -68,14 +72,9 @@ def _check_plan(values: Values, at: Recording) -> None:
 
 
 def _plan(record: CaseRecord, values: Values, at: Recording) -> None:
-    if values["planned_on"]:
-        day = date.fromisoformat(values["planned_on"])
-        fact = NewFact(FactKind.PUBLICATION_PLANNED, record.recorded_at, "", record.id, day)
-        record_fact(at.case, fact, by=at.by, uow=at.uow, desk=at.desk)
-        if find_unconfirmed_decision(at.case, at.uow):
-            # Bringing the case in told nobody. From now on, publication waits for a partner.
-            notice = "earlier-decision-wanted"
-            send_notice(notice, at.case, record.id, at.uow, roles=[Role.SIGNATORY])
+    if values["planned_on"] and find_unconfirmed_decision(at.case, at.uow):
+        # Bringing the case in told nobody. From now on, publication waits for a partner.
+        send_notice("earlier-decision-wanted", at.case, record.id, at.uow, roles=[Role.SIGNATORY])
 
 
 def _plan_status(at: Recording) -> Status | tuple[Status, str]:
@@ -110,16 +109,29 @@ def _no_copies_to_send(at: Recording) -> str:
     return while_online(at) or found.lacking
 
 
-def _check_copies(values: Values, at: Recording) -> None:
+def _check_copies(values: Values, _: Recording) -> None:
     if (values["way"] == "outside") != bool(values["sent_on"]):
         wrong = "Leave the date empty" if values["sent_on"] else "Enter when the last copy went"
         raise WrongFields({"sent_on": wrong})
+
+
+def _list_steps_before_copies(values: Values, at: Recording) -> list[Step]:
+    times, here = timeline(at.case, at.uow), f"/cases/{at.case}{_PAGE}"
+    # The copies follow the decision to review, as publication does.
+    steps = list_earlier_steps(FactKind.LCSPR_PUBLISHED, "", times)
     before = published(at.case, at.uow)
-    began = timeline(at.case, at.uow).holding[0].happened_at
-    earliest = local_date(before.down_at if before and before.down_at else began)
-    if values["sent_on"] and date.fromisoformat(values["sent_on"]) < earliest:
-        since = "the last version came down" if before else "the case began"
-        raise WrongFields({"sent_on": f"The date cannot be before {since}: {in_words(earliest)}"})
+    if before and before.down_at:
+        steps.append(Step("The last version came down", before.down_at, here))
+    outcome, decided = planned(at), times.fact(FactKind.LCSPR_DECIDED)
+    versions = sent_of(at.case, PUBLISHED_AS[outcome], at.uow) if outcome else []
+    # A review that was decided before it was recorded here ran elsewhere until then, so its first
+    # version may be older than its upload.
+    ran_elsewhere = decided and date.fromisoformat(values["sent_on"]) < local_date(
+        decided.recorded_at
+    )
+    if (newest := last_good(versions)) and not (ran_elsewhere and len(versions) == 1):
+        steps.append(Step("This version was uploaded", newest.upload.started_at, here))
+    return steps
 
 
 def _send_copies(record: CaseRecord, values: Values, at: Recording) -> None:
@@ -137,6 +149,14 @@ def _send_copies(record: CaseRecord, values: Values, at: Recording) -> None:
     )
     if values["sent_on"]:
         went_another_way(sent, start_of_day(date.fromisoformat(values["sent_on"])), at)
+
+
+def _explain_why_copies_stand(record: CaseRecord, at: Recording) -> str:
+    if record.outcome == "lockgate":
+        return "Lockgate emails these copies."
+    if at.uow.count(CaseRecord, case=at.case, record_kind="publication", about=record.about):
+        return "The review was published after these copies."
+    return ""
 
 
 def _copies_status(at: Recording) -> Status:
@@ -278,7 +298,9 @@ KINDS = (
         outcome="outcome",
         barred=_not_open,
         check=_check_plan,
+        dates=(Dated(FactKind.PUBLICATION_PLANNED, "planned_on"),),
         then=_plan,
+        stands=lambda _record, at: while_online(at),
         again="Change the plan",
         part_of=_PAGE,
         section=_SECTION,
@@ -291,6 +313,7 @@ KINDS = (
         "Use this if the whole report will not be published. It is redacted and approved for the "
         "public like any other document.",
         (Field("file", "The learning", FieldType.FILE, "Choose a file", purpose=IMPROVEMENTS),),
+        stands="Its file is a document now. Upload a new version, or withdraw the document.",
         writes=Action.REVIEW_CONDUCT,
         reads=Action.REVIEW_SEE,
         button="Upload the summary",
@@ -314,6 +337,7 @@ KINDS = (
                 purpose=REASONS_NOT_PUBLISHED,
             ),
         ),
+        stands="Its file is a document now. Upload a new version, or withdraw the document.",
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
         button="Upload the reasons",
@@ -345,6 +369,9 @@ KINDS = (
                 ),
             ),
         ),
+        stands="Lockgate emails these reasons.",
+        needs=PLAN,
+        causes=(FactKind.NOT_PUBLISHED,),
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
         button="Send the reasons",
@@ -391,7 +418,12 @@ KINDS = (
         about=_edition,
         barred=_no_copies_to_send,
         check=_check_copies,
+        dates=(Dated(None, "sent_on", follows=_list_steps_before_copies),),
+        causes=(FactKind.COPIES_SENT,),
         then=_send_copies,
+        needs=PLAN,
+        stands=_explain_why_copies_stand,
+        taken_back=lambda record, at: take_back_sending(dispatches_of(record.id, at.uow), at),
         section=_SECTION,
         order=25,
         part_of=_PAGE,
@@ -414,6 +446,9 @@ KINDS = (
                 options=_CHECKS,
             ),
         ),
+        stands="Lockgate published it. You can take it down.",
+        needs=PLAN,
+        causes=(FactKind.LCSPR_PUBLISHED,),
         writes=Action.CASE_MANAGE,
         reads=Action.REVIEW_SEE,
         button="Publish now",
@@ -456,6 +491,7 @@ KINDS = (
                 hint="Only the manager and the partners read this.",
             ),
         ),
+        stands="A takedown stands. You can publish again.",
         writes=Action.REVIEW_WRITE,
         reads=Action.DECISION_SEE,
         button="Take it down now",
@@ -477,7 +513,8 @@ KINDS = (
         reads=Action.DECISION_SEE,
         button="End the publication",
         done="The publication has ended.",
-        facts={"": FactKind.PUBLICATION_ENDED},
+        dates=(Dated(FactKind.PUBLICATION_ENDED),),
+        stands="Lockgate took it off the public page. You can publish again.",
         barred=_too_early_to_end,
         then=lambda _record, _values, at: publication.end(at),
     ),

@@ -68,6 +68,7 @@ QUESTION = Kind(
             hint="Use labels such as Child A instead of names. Messages stay after the return.",
         ),
     ),
+    stands="The other side can already read it. Change it, or write again.",
     writes=Action.REQUEST_QUESTION,
     reads=Action.REQUEST_SEE,
     of_request=True,

@@ -13,13 +13,14 @@ from services.intake.domain.case_records import (
 )
 from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.deadlines.history import CaseStep, Done, was_done
+from services.intake.domain.deadlines.order import Step
 from services.intake.domain.dispatch import Dispatch, DispatchState
 from services.intake.domain.next_step import Status
 from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.handlers.case_records import Kind, Recording, holding, list_versions, values_of
-from services.intake.handlers.deadlines import NewFact, record_fact, timeline
-from services.intake.handlers.fact_dates import place_on_day, record_dated_fact
+from services.intake.handlers.deadlines import timeline
 from services.intake.handlers.national import is_national, linked, pool
+from services.intake.handlers.record_dates import Dated
 from services.intake.notices import send_notice
 from services.intake.people.handlers import directory
 from services.intake.people.records import CaseMembership, Person
@@ -28,6 +29,7 @@ from services.intake.review.handlers.learning.owners import accounts_with, as_op
 from services.intake.review.handlers.local_review.commissioned import not_commissioned
 from services.intake.review.handlers.local_review.reviewers import APPOINTED, REMOVED, appointed
 from shared.domain.access.policy import Action, Role
+from shared.domain.calendar import start_of_day
 
 _BODIES = (Body.PANEL, Body.DFE, Body.OFSTED)
 _WHO = Field(
@@ -151,42 +153,48 @@ def _check(values: Values, at: Recording) -> None:
         raise WrongFields(errors)
 
 
+def _is_new_appointment(record: CaseRecord, at: Recording) -> bool:
+    return not record.replaces or record.about not in on_case(at, Role.REVIEWER)
+
+
+def _list_appointment(values: Values, at: Recording) -> list[Step]:
+    """Return the appointment that a notice must follow, as this record dates it."""
+    if values[_DAY.name]:
+        appointed_at = start_of_day(date.fromisoformat(values[_DAY.name]))
+    else:
+        earlier = holding(APPOINTED, at.case, at.uow, about=values["person"])
+        ids = {version.id for record in earlier for version in list_versions(record, at.uow)}
+        for fact in timeline(at.case, at.uow).holding:
+            if fact.kind is FactKind.REVIEWER_APPOINTED and fact.evidence in ids:
+                return [Step.of(fact)]
+        appointed_at = at.desk.clock.now()
+    return [Step("The appointment", appointed_at, _DAY.name, is_day_only=True)]
+
+
 def _appoint(record: CaseRecord, values: Values, at: Recording) -> None:
-    corrects = bool(record.replaces) and record.about in on_case(at, Role.REVIEWER)
-    was_told = bool(values[_TOLD_ON.name])
-    record_dated_fact(
-        FactKind.REVIEWER_APPOINTED,
-        _DAY,
-        record,
-        values,
-        at,
-        corrects=corrects,
-        more_follows=was_told,
-    )
+    versions = [record] if _is_new_appointment(record, at) else list_versions(record, at.uow)
     at.desk.staff.grant(at.case, record.about, Role.REVIEWER, "", by=at.by, uow=at.uow)
-    versions = list_versions(record, at.uow) if corrects else [record]
-    if was_told:
-        _record_told_elsewhere(date.fromisoformat(values[_TOLD_ON.name]), versions, at)
+    if values[_TOLD_ON.name]:
+        for version in versions:
+            call_off(version.id, at)
     elif not _is_history(at) and _is_notice_owed(versions, at):
         _notify(record, at, FactKind.REVIEWER_NOTIFIED)
         send_notice("appointed-as-reviewer", at.case, record.id, at.uow, people=[record.about])
 
 
-def _record_told_elsewhere(told_on: date, versions: list[CaseRecord], at: Recording) -> None:
-    """End the deadline for the notice on that day, and stop any notice that has not gone."""
-    times, ids = timeline(at.case, at.uow), [version.id for version in versions]
-    when = place_on_day(
-        FactKind.REVIEWER_APPOINTED, told_on, at.desk.clock.now(), times, _TOLD_ON.name
-    )
-    for fact in times.holding:
-        if fact.kind is FactKind.REVIEWER_APPOINTED and fact.evidence in ids:
-            if fact.day and told_on < fact.day:
-                raise WrongFields({_TOLD_ON.name: "The date cannot be before the appointment"})
-            when = max(when, fact.happened_at)
-    for version_id in ids:
-        call_off(version_id, at)
-    told = NewFact(FactKind.REVIEWER_NOTIFIED, when, evidence=ids[-1])
-    record_fact(at.case, told, by=at.by, uow=at.uow, desk=at.desk)
+def _explain_why_appointment_stands(record: CaseRecord, at: Recording) -> str:
+    versions = [version.id for version in list_versions(record, at.uow)]
+    if at.uow.count(Dispatch, about=versions):
+        return "Lockgate wrote to the national bodies about it. Change it, or remove the reviewer."
+    return ""
+
+
+def _end_access(record: CaseRecord, at: Recording) -> None:
+    """End the access that an appointment gave. An earlier invitation under People stays."""
+    for held in directory.members_of(at.case, uow=at.uow, role=Role.REVIEWER.value):
+        if held.person == record.about and held.granted_at >= record.recorded_at:
+            desk = at.desk
+            directory.revoke(held.id, uow=at.uow, vault=desk.vault, clock=desk.clock, by=at.by)
 
 
 def _is_notice_owed(versions: list[CaseRecord], at: Recording) -> bool:
@@ -263,7 +271,14 @@ KINDS = (
         about=lambda values, _: values["person"],
         barred=not_commissioned,
         check=_check,
+        dates=(
+            Dated(FactKind.REVIEWER_APPOINTED, _DAY.name),
+            Dated(FactKind.REVIEWER_NOTIFIED, _TOLD_ON.name, follows=_list_appointment),
+        ),
+        is_new_step=_is_new_appointment,
         then=_appoint,
+        stands=_explain_why_appointment_stands,
+        taken_back=_end_access,
         section="terms",
         order=20,
         status=_status,
@@ -274,6 +289,7 @@ KINDS = (
         "Their access ends at once. Their work stays on the case, and the next reviewer gets the "
         "same documents. Those who were told of the appointment are told of this, but not why.",
         (_WHOM, *_WHY),
+        stands="It ended their access. To give it again, appoint them.",
         writes=Action.CASE_MANAGE,
         reads=Action.REVIEW_WRITE,
         button="Remove the reviewer",

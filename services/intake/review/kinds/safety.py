@@ -64,6 +64,7 @@ SHARED = Kind(
     "Share the immediate safety actions",
     "Each safeguarding partner on the case gets an email that asks them to read the actions now.",
     (),
+    stands="Lockgate emailed the partners.",
     writes=Action.REVIEW_WRITE,
     reads=Action.REVIEW_WRITE,
     button="Share the actions with the partners",

@@ -13,7 +13,7 @@ from services.intake.domain.deadlines.clocks import is_over
 from services.intake.domain.deadlines.facts import FactKind
 from services.intake.handlers.case_records import Kind, Notice, Recording, holding
 from services.intake.handlers.deadlines import timeline
-from services.intake.handlers.fact_dates import record_dated_fact
+from services.intake.handlers.record_dates import Dated
 from services.intake.notices import send_notice
 from services.intake.review.handlers.duplicates.reopening import (
     find_readers_page,
@@ -22,7 +22,7 @@ from services.intake.review.handlers.duplicates.reopening import (
 from services.intake.review.handlers.seats import seats_of
 from services.intake.review.handlers.start.cases import PARTNER_VIEW
 from services.intake.review.handlers.start.partners import speakers
-from services.intake.review.handlers.start.referrals import REFERRAL, tell_referrer
+from services.intake.review.handlers.start.referrals import DUPLICATE, REFERRAL, tell_referrer
 from shared.domain.access.policy import Action, Role
 
 VIEW = Field(
@@ -78,14 +78,21 @@ def _nobody_to_ask(at: Recording) -> str:
 _CLOSED_ON = Field("decided_on", "When was this decided?", FieldType.DAY, today=True)
 
 
-def _close_or_reopen(record: CaseRecord, closing: Values, at: Recording) -> None:
-    kind = FactKind.CASE_CLOSED if record.outcome == "closed" else FactKind.CASE_REOPENED
-    corrects = bool(at.uow.count(CaseRecord, id=at.changes, outcome=record.outcome))
-    record_dated_fact(kind, _CLOSED_ON, record, closing, at, corrects=corrects)
+def _is_new_step(record: CaseRecord, at: Recording) -> bool:
+    return not at.uow.count(CaseRecord, id=at.changes, outcome=record.outcome)
+
+
+def _close_or_reopen(record: CaseRecord, _closing: Values, at: Recording) -> None:
     if not timeline(at.case, at.uow).fact(FactKind.CASE_CLOSED):
         take_back_referral(record, at)
-    if not corrects:
+    if _is_new_step(record, at):
         tell_referrer(at.case, at.uow, f"referral-{record.outcome}")
+
+
+def _explain_why_reopening_stands(record: CaseRecord, at: Recording) -> str:
+    if record.outcome == "reopened" and holding(DUPLICATE, at.case, at.uow):
+        return "It took this case's referral out of the other case. Close the case again instead."
+    return ""
 
 
 def _check_closing(closing: Values, at: Recording) -> None:
@@ -115,6 +122,7 @@ KINDS = (
                 "Enter what is known so far",
             ),
         ),
+        stands="Lockgate emailed the partners.",
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
         button="Ask the partners",
@@ -166,6 +174,12 @@ KINDS = (
         outcome="state",
         changeable=True,
         about=lambda *_: "",  # so that the form does not begin with the last reason
+        dates=(
+            Dated(FactKind.CASE_CLOSED, _CLOSED_ON.name, outcomes=("closed",)),
+            Dated(FactKind.CASE_REOPENED, _CLOSED_ON.name, outcomes=("reopened",)),
+        ),
+        is_new_step=_is_new_step,
+        stands=_explain_why_reopening_stands,
         check=_check_closing,
         then=_close_or_reopen,
         leads_to=find_readers_page,

@@ -85,6 +85,7 @@ def _step(
         check=check,
         then=then,
         shown_on=OVERVIEW,
+        stands="A relative's wishes and invitation stand. Record what they want now.",
         **wording,
     )
 

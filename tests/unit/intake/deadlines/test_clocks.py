@@ -7,7 +7,8 @@ import pytest
 from services.intake.domain.deadlines import clocks
 from services.intake.domain.deadlines.clocks import ClockCode, ClockState, explain, reckon
 from services.intake.domain.deadlines.due_dates import RuleSet
-from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline, check_fact
+from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline
+from services.intake.domain.deadlines.order import check_fact
 from shared.adapters import holidays_govuk
 from shared.domain.calendar import Holiday
 from shared.domain.errors import Conflict, Invalid
@@ -101,7 +102,7 @@ def test_a_delay_notice_carries_its_forecast():
     ("today", "published", "duty"),
     [
         (date(2027, 3, 16), None, "by Tuesday 16 March 2027 to publish on Thursday 25 March 2027."),
-        (date(2027, 3, 17), None, "if they go today, you can publish on Friday 26 March 2027."),
+        (date(2027, 3, 17), None, "if they go today, you can publish on Tuesday 30 March 2027."),
         (date(2027, 4, 1), date(2027, 3, 30), "public until Thursday 30 March 2028 at least."),
     ],
 )

@@ -79,8 +79,9 @@ def test_c11_and_the_first_lawful_day_agree_for_every_day_of_three_years():
         first, worked = due_dates.earliest_publication(sent, ENGLAND), 0
         for planned in (sent + timedelta(days=n) for n in range(20)):
             in_time = sent <= due_dates.copies(planned, ENGLAND).due_on
-            assert in_time == (planned >= first) == (worked >= 7), (sent, planned)
             worked += ENGLAND.is_working(planned)
+            # The day of the copies does not count, and the seventh working day after it has come.
+            assert in_time == (planned >= first) == (worked >= 8), (sent, planned)
 
 
 def test_a_stage_is_late_exactly_when_it_took_more_days_than_allowed():
@@ -207,7 +208,9 @@ def test_c11_runs_again_once_a_revised_version_is_planned_after_a_takedown(revie
 def test_the_typed_day_of_the_copies_can_be_changed(review):
     """The first lawful day follows."""
     review.adds("publication-plan", PLAN)
+    review.on(2026, 12, 1)
     review.prove(review.hand_in())
+    review.on(2026, 12, 10)
     review.adds("publication-copies", {"way": "outside", "sent_on": "2026-12-01"})
     change(Manager(review, review.case), "Copies sent before publication", {"sent_on-day": "8"})
     assert review.reads("publishing")["first_lawful_on"] == "2026-12-17"

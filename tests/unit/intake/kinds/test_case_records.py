@@ -7,6 +7,7 @@ import pytest
 from services.intake.domain.case_records import YES_NO, CaseRecord, Field, FieldType
 from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.handlers.case_records import Kind, Notice, remind
+from services.intake.handlers.record_dates import Dated
 from services.intake.review import kinds
 from services.notification.domain.templates import names
 from shared.domain.access.policy import Action, Role
@@ -28,8 +29,7 @@ VISIT = Kind(
     reads=Action.DECISION_SEE,
     many=True,
     outcome="told",
-    happened="at",
-    facts={"yes": FactKind.PARTNERS_TOLD},
+    dates=(Dated(FactKind.PARTNERS_TOLD, "at", outcomes=("yes",)),),
     tells=Notice("case-changed", (Role.SIGNATORY,)),
     due="again",
     reminds=Notice("case-changed", (Role.MANAGER,)),
@@ -137,8 +137,9 @@ def test_declarations_name_their_own_fields_and_emails_that_exist() -> None:
         types = {one.name: one.type for one in kind.fields}
         for name, wanted in (
             (kind.outcome, "choice"),
-            (kind.happened, "instant"),
             (kind.due, "day"),
         ):
             assert not name or types[name] == wanted, kind.name
+        for dated in kind.dates:
+            assert not dated.field or types[dated.field] in {"day", "instant"}, kind.name
         assert {one.template for one in (kind.tells, kind.reminds) if one} <= names(), kind.name

@@ -98,10 +98,12 @@ def test_no_publication_while_proceedings_hold_it(at):
 
 
 def test_copies_that_went_another_way_count_from_their_day(at):
-    """The day is given, has passed, and lies within the case."""
-    at.adds("publication-plan", {**PLAN, "planned_on": "2027-03-24"})
+    """The day is given, has passed, and is not before that version existed."""
+    at.on(2027, 3, 15)
     at.prove(at.hand_in())
-    for day in ("", "2026-01-05", "2027-03-26"):
+    at.on(2027, 3, 24)
+    at.adds("publication-plan", {**PLAN, "planned_on": "2027-03-24"})
+    for day in ("", "2026-01-05", "2027-03-14", "2027-03-26"):
         assert "sent_on" in at.refused("publication-copies", {"way": "outside", "sent_on": day})
     at.adds("publication-copies", {"way": "outside", "sent_on": "2027-03-15"})
     assert "on time" in at.clock_of("C11")["headline"]
@@ -268,11 +270,13 @@ def test_the_manager_is_told_of_a_question_about_a_subject_access_answer(at):
 
 def test_the_learning_alone_needs_the_reasons_too(at):
     """The report stays unpublished, though it has an edition for the public."""
+    at.on(2027, 3, 1)
     at.prove(at.hand_in())
     at.adds("publication-plan", {**PLAN, "outcome": "learning"})
     learning = at.hand_in(IMPROVEMENTS)
     at.adds("improvements", {"file": learning})
     at.prove(learning, b"%PDF the learning")
+    at.on(2027, 3, 24)
     at.adds("publication-copies", {"way": "outside", "sent_on": "2027-03-01"})
     assert "reasons" in at.refused("publication", CHECKS)
     at.prove(at.hand_in(REASONS_NOT_PUBLISHED), audience="PANEL")

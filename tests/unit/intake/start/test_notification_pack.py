@@ -66,7 +66,8 @@ def test_four_children_stand_in_full_and_the_others_in_one_text(site, manager):
         records.append(api("POST", path, json=child).json["id"])
     other = {"part": "harmed-another", "name": "Changed", "other_person": "A neighbour"}
     manager.sends("child", other | {"replaces": records[0]})
-    manager.sends("child", {"part": "mistake", "replaces": records[1]})
+    mistake = {"entry": records[1], "reason": "Added by mistake"}
+    assert api("POST", f"/cases/{manager.case}/taken-back", json=mistake).status_code == 201
     pack = manager.pack()
     names = [pack[f"Child {number}"]["values"]["name"] for number in range(1, 5)]
     assert names == ["Changed", f"{CHILD} 3", f"{CHILD} 4", f"{CHILD} 5"]

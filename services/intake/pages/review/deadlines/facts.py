@@ -8,7 +8,8 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.domain.case_records import WrongFields
-from services.intake.domain.deadlines.facts import FactKind, Timeline, is_time_needed
+from services.intake.domain.deadlines.facts import FactKind, Timeline
+from services.intake.domain.deadlines.order import is_time_needed
 from services.intake.domain.start.notification_form import AWARENESS as WHO_AND_HOW
 from services.intake.front import Front, actor, is_case_staff
 from services.intake.handlers import deadlines
@@ -16,10 +17,11 @@ from services.intake.handlers.case_records import Recording, add_record
 from services.intake.pages.times import TypedWrongError, as_typed, typed_day, typed_day_or_instant
 from services.intake.review.handlers.start import cases
 from services.intake.review.handlers.start.notification_pack import answers
+from services.intake.review.handlers.start.referrals import REFERRAL
 from services.intake.review.kinds.notification import AWARENESS
-from services.intake.views.fact_changes import find_fact_changes
+from services.intake.views.deadlines_at_stake import find_deadlines_at_stake
 from shared.domain.access.policy import Action
-from shared.domain.calendar import local_date, start_of_day
+from shared.domain.calendar import is_day_only, local_date, start_of_day
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.web.access.guard import guarded
 from shared.web.pages.forms import Form
@@ -103,14 +105,17 @@ FORMS = {
 
 def add(pages: Blueprint, front: Front) -> None:
     """The routes of the facts' forms."""
-    pages.add_app_template_global(partial(find_fact_changes, front), "find_fact_changes")
+    pages.add_app_template_global(
+        partial(find_deadlines_at_stake, front), "find_deadlines_at_stake"
+    )
 
     @pages.get("/cases/<case>/facts/<kind>")
     @guarded(Action.CLOCK_RECORD, target=front.of_case)
     def fact_form(case: str, kind: str) -> str:
         found = _kind(kind)
         recorded = _recorded(front, case, found)
-        return _form(case, found, Form(typed=recorded), again=bool(recorded))
+        typed = recorded or (_offer_awareness(front, case) if found is FactKind.AWARE else {})
+        return _form(case, found, Form(typed=typed), again=bool(recorded))
 
     @pages.post("/cases/<case>/facts/<kind>")
     @guarded(Action.CLOCK_RECORD, target=front.of_case)
@@ -156,6 +161,16 @@ def _recorded(front: Front, case: str, kind: FactKind) -> dict[str, str]:
     if fact.forecast_on:
         typed |= as_typed(start_of_day(fact.forecast_on), "forecast")
     return typed
+
+
+def _offer_awareness(front: Front, case: str) -> dict[str, str]:
+    """Return when the referral says that the local authority was told, if it does."""
+    with front.units() as uow:
+        told = answers(REFERRAL.name, case, uow, front.desk).get("aware_at")
+    if not told:
+        return {}
+    told_at = datetime.fromisoformat(told)
+    return as_typed(told_at, "happened") | ({"happened-time": ""} if is_day_only(told_at) else {})
 
 
 def _record(front: Front, case: str, kind: FactKind, typed: dict[str, str]) -> None:

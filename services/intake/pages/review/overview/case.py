@@ -30,12 +30,15 @@ from services.intake.review.handlers.start.register_offer import build_register_
 from services.intake.views.case_list import CaseList, open_case_list
 from services.intake.views.duplicates import find_duplicates
 from services.intake.views.held_texts import find_held_texts
+from services.intake.views.history import History, load_history
 from services.intake.views.slips import list_slips
 from services.intake.views.today import Duty, find_next_duty
 from shared.domain.access.policy import Action, Target
 from shared.web.access.guard import guarded, may, subject
 from shared.web.pages.layout import format_count
 from shared.web.pages.paging import page_number
+
+_HISTORY = "review/case_facts.html"
 
 
 def add(pages: Blueprint, front: Front) -> None:
@@ -56,7 +59,7 @@ def add(pages: Blueprint, front: Front) -> None:
     @pages.get("/cases/<case>/record")
     @guarded(Action.CASE_SEE, target=front.of_case)
     def show_record(case: str) -> str:
-        return _render_part(front, cache, case, "review/case_facts.html")
+        return _render_part(front, cache, case, _HISTORY)
 
 
 def _load_heading(cases: CaseList, row: BoardRow) -> dict[str, Any]:
@@ -144,7 +147,9 @@ def _render_part(front: Front, cache: CasePageCache, case: str, template: str) -
         page = cache.read(case, page_number(), uow)
         heading = _load_heading(cases, page.row)
         managers, seats = front.staff.managers(case, uow), front.staff.signatories(case, uow)
-        recorders = [one.recorded_by for one in page.facts]
+        at = Recording(case, actor(), uow, cases.desk, subject=subject())
+        history = load_history(page.facts, at) if template == _HISTORY else History([], [])
+        recorders = {*(one.recorded_by for one in page.facts), *history.people}
         its_cases = linked(case, uow)
         names = front.staff.person_names({*managers, *dict(seats), *recorders}, uow)
     sealed = {one.id: one.sealed_reason for one in page.facts if one.sealed_reason}
@@ -154,6 +159,7 @@ def _render_part(front: Front, cache: CasePageCache, case: str, template: str) -
         template,
         **heading,
         page=page,
+        history=history,
         moved_names=_moved_names(page),
         facts=(
             FACTS

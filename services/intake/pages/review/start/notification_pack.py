@@ -8,12 +8,11 @@ from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.domain.case_records import Field, Values, WrongFields
 from services.intake.domain.cases import Case
-from services.intake.domain.deadlines.facts import ClockFact, FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.register_people import RegisterNote
-from services.intake.domain.start.notification_form import BY_MISTAKE
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Kind, Recording, holding
-from services.intake.handlers.deadlines import open_reference, timeline
+from services.intake.handlers.deadlines import load_facts, open_reference, timeline
 from services.intake.pages.review.case_records import fill_form, sent_as_typed, sent_values
 from services.intake.pages.review.deadlines.facts import FORMS
 from services.intake.review.handlers.duplicates.referrals import DUPLICATE_REFERRAL
@@ -40,8 +39,7 @@ from shared.web.pages.forms import Form
 
 
 def _qualify(part: Kind, field: Field) -> Field:
-    options = [one for one in field.options if one[0] != BY_MISTAKE]
-    return replace(field, name=qualify_field(part.name, field.name), options=options)
+    return replace(field, name=qualify_field(part.name, field.name))
 
 
 _FIELDS = [_qualify(part, one) for part in PARTS.values() for one in part.fields]
@@ -119,7 +117,7 @@ def _render_page(front: Front, case: str, form: Form | None = None) -> str:
         at = Recording(case, actor(), uow, front.desk, subject=subject())
         found, times = uow.get(Case, case), timeline(case, uow)
         sections = notification_pack(case, uow, front.desk)
-        facts = uow.find(ClockFact, case=case, order_by="recorded_at")
+        facts = load_facts(case, uow)
         referred = bool(holding(REFERRAL.name, case, uow))
         has_duplicate_referrals = bool(holding(DUPLICATE_REFERRAL.name, case, uow))
         registered = uow.count(RegisterNote, id=case)

@@ -25,15 +25,22 @@ from services.intake.domain.documents.accepted import (
     EditionNote,
     EditionState,
 )
-from services.intake.handlers.calling_off import call_off, close_notice
-from services.intake.handlers.deadlines import REASON, keep_fact, open_case_record, timeline
+from services.intake.handlers.calling_off import OUT_OF_DATE, call_off, close_notice
+from services.intake.handlers.deadlines import (
+    REASON,
+    keep_fact,
+    load_facts,
+    open_case_record,
+    take_back_fact,
+    timeline,
+)
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.review.handlers.holds import require_no_hold
 from services.intake.review.handlers.start.cases import read_cleared_reference
 from shared.contracts.envelope import Event, canonical
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
-from shared.domain.organisations.bodies import SITE, Body
+from shared.domain.organisations.bodies import SENDING_TAKEN_BACK, SITE, Body
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 
@@ -173,6 +180,21 @@ def went_another_way(dispatches: Sequence[Dispatch], when: datetime, at: Recordi
         _record_fact(gone, at.by, at.uow, at.desk)
 
 
+def take_back_sending(
+    dispatches: Sequence[Dispatch], at: Recording, *, is_still_owed: bool = False
+) -> None:
+    """These did not go another way after all. If still owed, they wait for the manager's word."""
+    state = DispatchState.STUCK if is_still_owed else DispatchState.STOPPED
+    reason = SENDING_TAKEN_BACK if is_still_owed else OUT_OF_DATE
+    noted = [notice for notice in dispatches if notice.state is DispatchState.OTHER_WAY]
+    for notice in noted:
+        close_notice(replace(notice, state=state, reason=reason, sent_at=None), at)
+    mailings = {notice.mailing for notice in noted}
+    for fact in load_facts(at.case, at.uow):
+        if fact.evidence in mailings:
+            take_back_fact(fact, "", by=at.by, uow=at.uow, desk=at.desk)
+
+
 def on_dispatch_changed(event: Event, uow: UnitOfWork, desk: Desk) -> None:
     """``dispatch.changed``: the newest report counts, and what has gone stays gone.
 
@@ -205,8 +227,10 @@ def _record_fact(last: Dispatch, by: str, uow: UnitOfWork, desk: Desk) -> None:
     details = words_of([last], desk)[0]["details"]
     reason = detail_in_words("reason", details["reason"]) if details.get("reason") else ""
     forecast = details.get("forecast_on")
+    # A mailing can go twice: in practice, and then for real.
+    before = uow.count(ClockFact, case=last.case, evidence=last.mailing)
     fact = ClockFact(
-        id=f"fact-{last.mailing}",
+        id=f"fact-{last.mailing}.{before + 1}" if before else f"fact-{last.mailing}",
         case=last.case,
         kind=FactKind(last.fact),
         happened_at=max(times),

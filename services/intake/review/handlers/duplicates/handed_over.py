@@ -16,7 +16,6 @@ from services.intake.domain.case_records import (
     WrongFields,
 )
 from services.intake.domain.deadlines.facts import FACTS, ClockFact, FactKind
-from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import (
     TO,
     Kind,
@@ -25,10 +24,8 @@ from services.intake.handlers.case_records import (
 )
 from services.intake.handlers.deadlines import (
     load_facts,
-    open_reference,
     refresh,
     take_back_fact,
-    timeline,
 )
 from services.intake.handlers.doubted_children import (
     ANSWER,
@@ -38,9 +35,9 @@ from services.intake.handlers.doubted_children import (
 )
 from services.intake.review.handlers.duplicates.handed_dates import hand_over_again
 from services.intake.review.handlers.start.case_details import PersonDetails
+from services.intake.review.handlers.start.cases import check_reference_anew
 from shared.domain.access.policy import Action
 from shared.domain.calendar import in_words, local_date
-from shared.domain.typed_text import SIN_REFERENCE
 from shared.ports.unit_of_work import UnitOfWork
 
 
@@ -67,6 +64,7 @@ HANDED_OVER = Kind(
         Field("date", "Date"),
         Field("duplicate", "It came from"),
     ),
+    stands="Lockgate made this entry.",
     writes=Action.CASE_MANAGE,
     reads=Action.CASE_MANAGE,
     barred=lambda _: "These entries are made when a duplicate is opened again.",
@@ -121,13 +119,13 @@ def _find_date(values: Values, at: Recording) -> ClockFact | None:
 
 def _check_answer(values: Values, at: Recording) -> None:
     fact = _find_date(values, at)
-    if fact and fact not in load_facts(at.case, at.uow):
+    if fact and values["belongs"] == "yes" and fact not in load_facts(at.case, at.uow):
         raise WrongFields({"belongs": "This date was taken back. If it is right, record it again"})
 
 
 def _take_date_back(_record: CaseRecord, values: Values, at: Recording) -> None:
     fact = _find_date(values, at)
-    if fact is None or values["belongs"] == "yes":
+    if fact is None or values["belongs"] == "yes" or fact not in load_facts(at.case, at.uow):
         return
     reason = "It came from a case that was not a duplicate of this one."
     same_kind = [known for known in load_facts(at.case, at.uow) if known.kind is fact.kind]
@@ -135,13 +133,8 @@ def _take_date_back(_record: CaseRecord, values: Values, at: Recording) -> None:
     if fact == same_kind[-1]:  # Otherwise a later correction holds, and must not be undone.
         hand_over_again(fact.kind, at)
     refresh(at.case, f"fact-{FactKind.TAKEN_BACK}", uow=at.uow, desk=at.desk)
-    own = timeline(at.case, at.uow).fact(FactKind.SIN_SENT)
-    if own and fact.kind is FactKind.SIN_SENT:
-        # The check on record is of the duplicate's reference, and says nothing of this one.
-        reference = open_reference(own, at.desk).evidence
-        text_checks.submit_text(
-            SIN_REFERENCE, at.case, at.case, reference, by=at.by, uow=at.uow, desk=at.desk
-        )
+    if fact.kind is FactKind.SIN_SENT:
+        check_reference_anew(at)
 
 
 HANDED_OVER_ANSWER = Kind(
@@ -160,6 +153,7 @@ HANDED_OVER_ANSWER = Kind(
             options=YES_NO,
         ),
     ),
+    stands="It answers a question of Lockgate. Answer again instead.",
     writes=Action.CASE_MANAGE,
     reads=Action.CASE_MANAGE,
     answers=QUESTION,

@@ -29,6 +29,7 @@ DUPLICATE_REFERRAL = Kind(
         Field("duplicate", "The case that was closed"),
         *(replace(field, missing="") for field in REFERRAL.fields),
     ),
+    stands="Lockgate made this entry.",
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
     barred=lambda _: "These entries are made when a duplicate is closed. They cannot be changed.",

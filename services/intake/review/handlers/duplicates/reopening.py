@@ -42,6 +42,7 @@ REFERRAL_TAKEN_BACK = Kind(
         Field("copied_at", "Copied on", FieldType.INSTANT),
         Field("readers", "Who may have read it", FieldType.TEXT),
     ),
+    stands="Lockgate made this entry.",
     writes=Action.CASE_MANAGE,
     reads=Action.CASE_MANAGE,
     many=True,

@@ -11,7 +11,7 @@ from typing import Any
 from services.intake.domain.case_records import CaseRecord, Field, FieldType
 from services.intake.domain.cases import Case
 from services.intake.domain.deadlines.clocks import ClockCode, explain
-from services.intake.domain.deadlines.facts import FACTS, ClockFact, FactKind
+from services.intake.domain.deadlines.facts import FACTS, ClockFact, FactKind, find_taken_back
 from services.intake.domain.deadlines.standing import DueChange
 from services.intake.domain.decision.decisions import (
     Decision,
@@ -25,7 +25,13 @@ from services.intake.domain.messages import Message
 from services.intake.domain.publication import Publication
 from services.intake.domain.requests.asking import Extension, NilReturn, RequestState, ReturnType
 from services.intake.handlers import deadlines
-from services.intake.handlers.case_records import Kind, Recording, values_of, within_reach
+from services.intake.handlers.case_records import (
+    Kind,
+    Recording,
+    list_taken_back,
+    values_of,
+    within_reach,
+)
 from services.intake.handlers.desk import Viewers
 from services.intake.handlers.documents.listing import ShownDocument, shown_documents
 from services.intake.handlers.requests import asking as requests
@@ -49,6 +55,7 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor
 from shared.web.pages.layout import uk_date, uk_time
 
+_REPLACED, _TAKEN_BACK = " (replaced since)", " (taken back since)"
 PURPOSE = "whole-record"
 _THRESHOLD = {
     "abuse_or_neglect": "Abuse or neglect",
@@ -150,7 +157,9 @@ class _Reader:
         """Every fact, also those that a later one took over."""
         at = self._at
         holding = {one.id for one in deadlines.timeline(at.case, at.uow).holding}
-        for one in self._find(ClockFact, "recorded_at"):
+        facts = self._find(ClockFact, "recorded_at")
+        taken_back = find_taken_back(facts)
+        for one in facts:
             rows = (
                 ("Happened", uk_date(one.day) or uk_time(one.happened_at)),
                 ("Recorded", self.when(one.recorded_at, one.recorded_by)),
@@ -163,7 +172,8 @@ class _Reader:
                 ),
                 ("Forecast", uk_date(one.forecast_on)),
             )
-            yield _Entry(FACTS[one.kind] + ("" if one.id in holding else " (replaced since)"), rows)
+            since = _TAKEN_BACK if one.id in taken_back else _REPLACED
+            yield _Entry(FACTS[one.kind] + ("" if one.id in holding else since), rows)
 
     def clocks(self, case: Case) -> Iterator[_Entry]:
         """Each clock as it explains itself, and the dates that moved."""
@@ -301,7 +311,7 @@ class _Reader:
         One that who asks may not read on its own page stands here without its answers.
         """
         at, found = self._at, self._find(CaseRecord, "recorded_at")
-        kept = {one.record_kind for one in found}
+        kept, taken_back = {one.record_kind for one in found}, list_taken_back(at.case, at.uow)
         known = {kind.name: kind for kind in kinds if kind.name in kept}
         readable = {
             one.id
@@ -328,7 +338,8 @@ class _Reader:
                 place = replace(at, request=one.about if one.about in agencies else "")
                 fields = (kind.asks(place) if kind.asks else kind.fields) if kind else ()
                 rows += self._answers(fields, kind.show(values, at) if kind else values, called)
-            yield _Entry(title + ("" if one.holds else " (replaced since)"), rows)
+            since = _TAKEN_BACK if one.id in taken_back else _REPLACED
+            yield _Entry(title + ("" if one.holds else since), rows)
 
     def _answers(
         self, fields: Sequence[Field], values: Mapping[str, Any], called: Mapping[str, str]

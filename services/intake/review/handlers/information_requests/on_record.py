@@ -18,7 +18,14 @@ from services.intake.domain.documents.accepted import (
     EditionNote,
     EditionState,
 )
-from services.intake.handlers.case_records import Kind, Recording, add_record, holding, values_of
+from services.intake.handlers.case_records import (
+    Kind,
+    Recording,
+    add_record,
+    holding,
+    list_taken_back,
+    values_of,
+)
 from services.intake.handlers.desk import Desk
 from services.intake.review.handlers.information_requests.health_opinions import (
     HealthRecords,
@@ -38,6 +45,7 @@ _SCHEDULE = Kind(  # it has no form: only redaction makes one
     "Schedule of documents",
     "",
     tuple(Field(name, name) for name in ("request", "audience", "sequence")),
+    stands="Lockgate made this entry.",
     writes=Action.SERVICE_CALL,
     reads=Action.DECISION_SEE,
     about=lambda values, _: str(values["request"]),
@@ -118,6 +126,8 @@ def reckon_clocks(at: Recording, without: FactKind | None = None) -> dict[str, C
 def list_requests(at: Recording) -> list[InformationRequest]:
     """The requests of a case, in the order in which they were first recorded."""
     every = at.uow.find(CaseRecord, case=at.case, record_kind=_KINDS, order_by="recorded_at")
+    taken_back = list_taken_back(at.case, at.uow)
+    every = [record for record in every if record.id not in taken_back]
     records, clocks = [one for one in every if one.holds], reckon_clocks(at)
     values = defaultdict[str, dict[str, Values]](dict)
     for record, answers in zip(records, values_of(records, at.desk), strict=True):

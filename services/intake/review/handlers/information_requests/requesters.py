@@ -10,6 +10,7 @@ from services.intake.review.handlers.information_requests.on_record import (
     SUBJECT_ACCESS,
     list_requests,
 )
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.copies.health_holds import HealthRule
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -23,18 +24,29 @@ def announce_case(at: Recording) -> None:
     """Emit the present state of each subject access request of a case."""
     at.uow.save(at.uow.get(Case, at.case))  # so that an older state cannot overtake a newer one
     for asked in (one for one in list_requests(at) if not one.is_foi):
-        body = {"request": asked.id, "audience": asked.audience, "open": not asked.clock.stopped_on}
-        at.uow.emit("requester.changed", case=at.case, aggregate=f"{asked.id}.requester", body=body)
         rule = asked.health.rule if asked.health else _NOTHING_HELD
-        held = {
-            "since": rule.since.isoformat(),
-            "open": rule.open,
-            "waiting": sorted(rule.waiting),
-            "harmful": sorted(rule.harmful),
-            "cleared": dict(rule.cleared),
-        }
-        aggregate = f"{asked.id}.health-hold"
-        at.uow.emit("health-hold.changed", case=at.case, aggregate=aggregate, body=body | held)
+        _announce(asked.id, asked.audience, rule, at, is_open=not asked.clock.stopped_on)
+
+
+def announce_taken_back(request: str, at: Recording) -> None:
+    """Emit that a request which was never made is nobody's, and holds nothing."""
+    _announce(request, AudienceKind.PUBLIC.value, _NOTHING_HELD, at, is_open=False)
+
+
+def _announce(
+    request: str, audience: str, rule: HealthRule, at: Recording, *, is_open: bool
+) -> None:
+    body = {"request": request, "audience": audience, "open": is_open}
+    at.uow.emit("requester.changed", case=at.case, aggregate=f"{request}.requester", body=body)
+    held = {
+        "since": rule.since.isoformat(),
+        "open": rule.open,
+        "waiting": sorted(rule.waiting),
+        "harmful": sorted(rule.harmful),
+        "cleared": dict(rule.cleared),
+    }
+    aggregate = f"{request}.health-hold"
+    at.uow.emit("health-hold.changed", case=at.case, aggregate=aggregate, body=body | held)
 
 
 def announce_after_move(case: str, uow: UnitOfWork, desk: Desk) -> None:

@@ -75,6 +75,7 @@ DECISION = Kind(
             hint="Leave it empty for today. The six months for the review run from this day.",
         ),
     ),
+    stands="It is how the national review began. Close the case instead.",
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
     check=_same_day,

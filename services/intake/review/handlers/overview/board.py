@@ -31,6 +31,7 @@ from services.intake.domain.deadlines.facts import (
     FactKind,
     Timeline,
     drop_taken_back,
+    find_taken_back,
 )
 from services.intake.domain.decision.decisions import (
     CaseSeat,
@@ -347,6 +348,15 @@ def _has_unsent_pack(
     return not _has_left(decision, facts_by_case.get(decision.case, []))
 
 
+def _was_sending_taken_back(decision: Decision | None, facts: Sequence[ClockFact]) -> bool:
+    signed_at, taken_back = decision and decision.completed_at, find_taken_back(facts)
+    return any(
+        fact.kind is FactKind.PANEL_SENT and signed_at and fact.recorded_at >= signed_at
+        for fact in facts
+        if fact.id in taken_back
+    )
+
+
 def _has_left(decision: Decision, facts: Iterable[ClockFact]) -> bool:
     """Return whether this decision's pack has gone. That of an earlier decision does not count."""
     if decision.completed_at is None:
@@ -443,6 +453,7 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
         unapproved=gathered.unapproved.get(decision.id, ()) if decision else (),
         questioned=() if gone else _list_questioned(case.id, decision, gathered),
         has_unsent_pack=has_unsent_pack,
+        is_sending_taken_back=has_unsent_pack and _was_sending_taken_back(decision, facts),
         words_block_pack=bool(has_unsent_pack and decision and decision.must_change),
     )
     return BoardRow(

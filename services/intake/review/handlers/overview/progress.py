@@ -8,7 +8,6 @@ from typing import Any
 
 from services.intake.domain import panel_answers
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.cases import Threshold
 from services.intake.domain.deadlines.facts import FactKind, Timeline
 from services.intake.domain.deadlines.history import CaseStep, Done, was_done
 from services.intake.domain.decision.decisions import Appointment, CaseSeat
@@ -18,6 +17,7 @@ from services.intake.domain.messages import Message, MessageState
 from services.intake.domain.register_people import RegisterNote
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.doubted_children import COPIED_REFERRAL, QUESTION
+from services.intake.handlers.thresholds import list_thresholds
 from services.intake.people.records import CaseMembership, Person
 from services.intake.review.handlers.holds import MAY_BE_TOLD, NOT_TOLD
 from services.intake.review.handlers.start.case_details import has_own_register
@@ -69,7 +69,7 @@ class Progress:
     appointed: Mapping[str, list[Appointment]]
     own: Mapping[str, list[OwnDocument]]
     stages: Mapping[str, WorkStage]
-    decided: Collection[tuple[Any, ...]]
+    decided: Collection[str]
     registered: Collection[str]
     owed: Mapping[str, str]
     written: Mapping[tuple[Any, ...], int]
@@ -105,7 +105,7 @@ class Progress:
             own=by("case", own),
             stages=stages,
             written=uow.tally(Message, ("case", "state"), case=cases),
-            decided=uow.tally(Threshold, ("case",), case=cases),
+            decided={threshold.case for threshold in list_thresholds(cases, uow)},
             registered={one.id for one in uow.find(RegisterNote, id=cases) if one.labels},
             owed=owed_answers([one for one in read if one.record_kind == "question"], uow),
         )
@@ -127,7 +127,7 @@ class Progress:
         appointed = [one for one in self.appointed.get(case, []) if one.person in signing]
         was_sent_elsewhere = was_done(CaseStep.RAPID_REVIEW_SENT, times) is Done.ELSEWHERE
         done = {
-            "threshold": (case,) in self.decided,
+            "threshold": case in self.decided,
             "notification": all((case, kind) in self.recorded for kind in _NOTIFICATION),
             "register": case in self.registered,
             "seats": {one.seat_code for one in appointed} >= {seat.value for seat in seats},

@@ -3,10 +3,12 @@
 from dataclasses import replace
 from datetime import datetime
 
+from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.deadlines.facts import ClockFact, FactKind, leave_out_rehearsals
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.decision.decisions import Decision, DecisionState
-from services.intake.handlers.deadlines import keep_fact
+from services.intake.handlers.case_records import Recording
+from services.intake.handlers.deadlines import keep_fact, load_facts
 from services.intake.handlers.desk import Desk
 from shared.contracts.envelope import Event
 from shared.ports.unit_of_work import UnitOfWork
@@ -60,8 +62,8 @@ def keep_report(fact: ClockFact, uow: UnitOfWork, desk: Desk) -> None:
 def settle_receipt(decision_id: str, pack: str, uow: UnitOfWork) -> None:
     """Give a decision the receipt of its pack, and take away one that was only practice."""
     decision = uow.get(Decision, decision_id)
-    facts = uow.find(ClockFact, case=decision.case, order_by="recorded_at")
-    real = [fact for fact in leave_out_rehearsals(facts) if fact.kind is FactKind.PANEL_RECEIVED]
+    facts = load_facts(decision.case, uow)
+    real = [fact for fact in facts if fact.kind is FactKind.PANEL_RECEIVED]
     receipts = [fact.evidence for fact in real if pack in fact.id]
     # The manager's note of an acknowledgement stands in for a receipt.
     receipts += [fact.evidence for fact in real if fact.evidence == decision.receipt]
@@ -95,3 +97,33 @@ def note_pack(case: str, at: str, uow: UnitOfWork, *, acknowledgement: str = "")
                 "at": at,
             },
         )
+
+
+def take_back_note(record: CaseRecord, at: Recording) -> None:
+    """After a record of sending or acknowledging is taken back, say what is left of each pack.
+
+    A record is about the pack that was the newest when it was made.
+    """
+    signed = at.uow.find(Decision, case=at.case, state=DecisionState.COMPLETE, order_by="made_at")
+    for decision in signed:
+        if decision.receipt == record.id:
+            at.uow.save(replace(decision, receipt=""))
+    noted = [one for one in signed if one.completed_at and one.completed_at <= record.recorded_at]
+    if noted:
+        announce_notes(noted[-1], at.uow)
+
+
+def announce_notes(decision: Decision, uow: UnitOfWork) -> None:
+    """Tell notification what the manager's records say of a pack. If unsent, it waits for her."""
+    noted: dict[FactKind, str] = {}
+    for fact in load_facts(decision.case, uow):
+        is_since_signing = decision.completed_at and fact.recorded_at >= decision.completed_at
+        if is_since_signing and fact.evidence.startswith("rec-"):
+            noted[fact.kind] = fact.happened_at.isoformat()
+    body = {
+        "decision": decision.id,
+        "version": decision.version,
+        "sent_at": noted.get(FactKind.PANEL_SENT),
+        "acknowledged_at": noted.get(FactKind.PANEL_RECEIVED),
+    }
+    uow.emit("panel.note-taken-back", case=decision.case, aggregate=decision.id, body=body)

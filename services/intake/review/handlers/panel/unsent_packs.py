@@ -10,7 +10,12 @@ from datetime import datetime, timedelta
 
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.deadlines.clocks import is_over
-from services.intake.domain.deadlines.facts import WITH_THE_PANEL, ClockFact, Timeline
+from services.intake.domain.deadlines.facts import (
+    WITH_THE_PANEL,
+    ClockFact,
+    Timeline,
+    find_taken_back,
+)
 from services.intake.domain.decision.decisions import Decision, DecisionState, Signature, unsigned
 from services.intake.domain.documents.accepted import Document, DocumentState
 from services.intake.handlers.desk import Desk
@@ -69,8 +74,11 @@ def _list_signed(cases: tuple[str, ...], uow: UnitOfWork) -> list[UnsentPack]:
 
 def _is_due(pack: UnsentPack, facts: list[ClockFact]) -> bool:
     # A rehearsed pack has left too: nothing is lost on its way, and it waits for the manager.
+    taken_back = find_taken_back(facts)
     sendings = [
-        fact for fact in facts if fact.kind in WITH_THE_PANEL and not fact.is_from_elsewhere
+        fact
+        for fact in facts
+        if fact.kind in WITH_THE_PANEL and not (fact.is_from_elsewhere or fact.id in taken_back)
     ]
     left = any(sending.recorded_at >= pack.since for sending in sendings)
     times = Timeline.of(facts)

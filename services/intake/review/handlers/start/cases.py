@@ -14,6 +14,7 @@ from services.intake.domain.cases import (
 )
 from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.deadlines.history import CaseStep, Done, was_done
+from services.intake.domain.deadlines.order import check_order, list_earlier_steps, place_after
 from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import Recording, holding
 from services.intake.handlers.deadlines import (
@@ -25,7 +26,7 @@ from services.intake.handlers.deadlines import (
     timeline,
 )
 from services.intake.handlers.desk import Desk
-from services.intake.handlers.fact_dates import place_on_day
+from services.intake.handlers.record_dates import place_on_day
 from services.intake.notices import send_notice
 from services.intake.people.records import CaseMembership
 from services.intake.review.handlers.start.opening import found_or_opened
@@ -144,6 +145,15 @@ def record_notification(
     return fact
 
 
+def check_reference_anew(at: Recording) -> None:
+    """Check the reference of a notification that counts again. The last check was of another."""
+    if sent := timeline(at.case, at.uow).fact(FactKind.SIN_SENT):
+        reference = open_reference(sent, at.desk).evidence
+        text_checks.submit_text(
+            SIN_REFERENCE, at.case, at.case, reference, by=at.by, uow=at.uow, desk=at.desk
+        )
+
+
 def sin_reference(case: str, uow: UnitOfWork, desk: Desk | None = None) -> str:
     """The reference of the notification that a rapid review answers; ``desk`` unseals it.
 
@@ -215,7 +225,12 @@ def record_threshold(
     now = desk.clock.now()
     if decided_on and decided_on > local_date(now):
         raise WrongFields({"decided_on": "The date must be today or in the past"})
-    when = place_on_day(kind, decided_on or local_date(now), now, timeline(case, uow), "decided_on")
+    day, earlier_steps = (
+        decided_on or local_date(now),
+        list_earlier_steps(kind, "", timeline(case, uow)),
+    )
+    check_order("decided_on", day, earlier_steps)
+    when = place_after(place_on_day(day, now), earlier_steps)
     threshold = Threshold(
         id=new_id("thr"),
         case=case,

@@ -17,6 +17,7 @@ from services.intake.domain.deadlines.facts import ELSEWHERE, ClockFact, FactKin
 from services.intake.domain.start.earlier_steps import (
     EXISTING_CASE,
     FINISHED,
+    STAGES,
     STEP_FIELDS,
     STEPS,
     check_steps,
@@ -169,6 +170,7 @@ EARLIER_STEPS = Kind(
     "Each step that has a date is recorded as done elsewhere, on your word. Every other duty "
     "keeps its true deadline, even if that has passed. You can correct a date at any time.",
     (*_QUESTIONS, _REASON),
+    stands="Take back each of its dates by itself.",
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
     done="Recorded. The deadlines have been worked out again.",
@@ -177,6 +179,29 @@ EARLIER_STEPS = Kind(
     check=_check_answers,
     then=_record_steps,
 )
+
+
+def take_back_step(fact: ClockFact, reason: str, at: Recording) -> None:
+    """Empty the date of one step from elsewhere, and lower the case's stage as far as it must go.
+
+    Raises WrongFields if no stage fits what is left.
+    """
+    values = answers(EXISTING_CASE, at.case, at.uow, at.desk) | {_REASON.name: reason}
+    values |= {name: "" for name, step in STEPS.items() if step.fact is fact.kind}
+    if fact.kind is FactKind.SIN_SENT:
+        values["reference"] = ""
+    stages = list(STAGES)
+    for stage in reversed(stages[: stages.index(values["stage"]) + 1]):
+        try:
+            check_steps(values | {"stage": stage}, is_correction=True)
+        except WrongFields:
+            continue
+        add_record(EARLIER_STEPS, values | {"stage": stage}, at)
+        return
+    needed = "The other steps that were done before Lockgate need this one. Change it instead"
+    raise WrongFields({"entry": needed})
+
+
 EXISTING_FIELDS = (
     Field(
         "guidance",

@@ -44,6 +44,7 @@ READING = Kind(
         ),
         Field("reason", "Why?", FieldType.TEXT),
     ),
+    stands="It is a setting. Change it.",
     writes=Action.CASE_MANAGE,
     reads=Action.RETURN_READ,
     outcome="reading",

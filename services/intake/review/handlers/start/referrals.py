@@ -23,6 +23,7 @@ from services.intake.handlers.case_records import (
 )
 from services.intake.handlers.deadlines import open_case_record, refresh, timeline
 from services.intake.handlers.desk import Desk
+from services.intake.handlers.thresholds import list_thresholds
 from services.intake.notices import send_notice
 from services.intake.people.records import Person
 from services.intake.review.handlers.start.opening import found_or_opened
@@ -115,6 +116,7 @@ REFERRAL = Kind(
         Field("agency", "Which agency referred it?", missing="Enter the agency"),
         *_ask_manager(QUESTIONS),
     ),
+    stands="It is how the case began. Close the case instead.",
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
     barred=_sent_by_agency,
@@ -258,7 +260,7 @@ def read_unmanaged_referral(at: Recording) -> Values:
 
 def tell_referrer_of_threshold(decided: Threshold, uow: UnitOfWork) -> None:
     """Tell whoever referred the case of the first decision, and of one that reverses the last."""
-    every = uow.find(Threshold, case=decided.case, order_by="recorded_at")
+    every = list_thresholds(decided.case, uow)
     earlier = [one.met for one in every if one.id != decided.id]
     if not earlier:
         tell_referrer(decided.case, uow)

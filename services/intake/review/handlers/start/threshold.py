@@ -7,8 +7,9 @@ from typing import Any
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Threshold
 from services.intake.domain.decision.decisions import CaseSeat, Seat
-from services.intake.handlers.case_records import values_of
+from services.intake.handlers.case_records import list_taken_back, values_of
 from services.intake.handlers.desk import Desk
+from services.intake.handlers.thresholds import list_thresholds
 from services.intake.review.handlers.seats import seats_of
 from services.intake.review.handlers.start.cases import PARTNER_VIEW, THRESHOLD
 from services.intake.review.handlers.start.partners import speakers
@@ -27,6 +28,8 @@ class SeatViews:
 def views_of(case: str, uow: UnitOfWork, desk: Desk) -> list[SeatViews]:
     """Every seat of the case, also those that have said nothing."""
     kept = uow.find(CaseRecord, case=case, record_kind=PARTNER_VIEW, order_by="recorded_at")[::-1]
+    taken_back = list_taken_back(case, uow)
+    kept = [record for record in kept if record.id not in taken_back]
     opened = list(zip(kept, values_of(kept, desk), strict=True))
     return [
         SeatViews(seat, [one for one in opened if one[0].about == seat.value])
@@ -36,7 +39,7 @@ def views_of(case: str, uow: UnitOfWork, desk: Desk) -> list[SeatViews]:
 
 def thresholds_of(case: str, uow: UnitOfWork, desk: Desk) -> list[tuple[Threshold, dict[str, str]]]:
     """Every decision with its words, the latest first."""
-    kept = uow.find(Threshold, case=case, order_by="recorded_at")[::-1]
+    kept = list_thresholds(case, uow)[::-1]
     texts = desk.open_texts(case, THRESHOLD, [one.sealed for one in kept])
     return list(zip(kept, map(json.loads, texts), strict=True))
 
