@@ -9,7 +9,7 @@ from services.intake.domain.deadlines import due_dates
 from services.intake.domain.decision.decisions import Decision, DecisionState
 from services.intake.domain.dispatch import Dispatch
 from shared.domain.access.policy import Role
-from tests.builders.intake.brought_in import NOTIFIED, bring_in
+from tests.builders.intake.brought_in import NOTIFIED, bring_in, refer
 from tests.builders.intake.case_start import THRESHOLD, Manager, boxes, summary
 from tests.builders.intake.clocks import ENGLAND
 from tests.builders.intake.information_requests import HER, TRIAL, Answering
@@ -233,3 +233,19 @@ def test_a_pack_is_dated_before_its_signatures_only_after_a_warning(site, manage
 def test_a_saturday_after_the_sixth_working_day_is_too_early_to_publish():
     """Copies that went on 30 December."""
     assert due_dates.earliest_publication(date(2026, 12, 30), ENGLAND) == date(2027, 1, 11)
+
+
+def test_the_only_notification_is_not_called_an_earlier_one(manager):
+    """A corrected one is."""
+    assert "an earlier record" not in manager.reads("notification-pack")
+    manager.notifies("SIN-2")
+    assert manager.reads("notification-pack").count("an earlier record") == 1
+
+
+def test_the_date_of_awareness_begins_as_the_referral_has_it(site):
+    """She took the case on without recording it."""
+    case = refer(site, aware_at="2026-11-26T14:30:00Z")
+    manager = Manager(site, case)
+    manager.browser.send(f"/cases/{case}/take-on", {}, of="/cases")
+    (form,) = lxml.html.fromstring(manager.reads("facts/aware")).xpath("//main//form")
+    assert (form.fields["happened-day"], form.fields["happened-time"]) == ("26", "14:30")

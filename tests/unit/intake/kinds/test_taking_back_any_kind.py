@@ -150,9 +150,11 @@ def test_a_record_that_is_taken_back_leaves_no_trace_in_deadlines_or_tasks(tmp_p
         purposes = {field.purpose for kind in kinds for field in kind.fields if field.purpose}
         if site.case == under_way:
             site.files = {purpose: site.hand_in(purpose) for purpose in sorted(purposes)}
-        site.clock.move(days=2)
+        site.clock.move(days=1)
         refresh_all(site.units, site.desk)
-        for kind in chance.sample(kinds, len(kinds)) * 2:
+        for place, kind in enumerate(chance.sample(kinds, len(kinds)) * 4):
+            if place >= 2 * len(kinds) and (kind.name in covered or site.case == new):
+                continue  # The last rounds are for kinds that had to wait for another's record.
             before = describe(site)
             entry = add_any(kind, site, request, chance)
             if entry is None:
