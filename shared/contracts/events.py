@@ -331,6 +331,8 @@ _event(
     content_hash=_hash(),
     people=_ids(),
 )
+# A signature in this sealed object has lapsed, so no pack may leave with that object.
+_event("signatures.lapsed", "intake", ("notification.work",), signatures=_id())
 # One seat signed, or dissented with reasons that were cleared.
 _event(
     "decision.signed",
@@ -593,6 +595,8 @@ _event("papers.altered", "redaction", ("intake.facts",), papers=_count())
 _event("copies.closed", "redaction", ("intake.facts",), copies=_count())
 # An earlier release gave relatives so many copies with a passage that nobody was asked about.
 _event("copies.unasked", "redaction", ("intake.facts",), copies=_count())
+# Whether names for the reviewer who holds `membership` await a second reader other than `by`.
+_event("names.awaited", "redaction", ("intake.facts",), membership=_id(), by=_ids(), waits=_flag())
 # So many ticks of an earlier release give a relative several names of one person.
 _event("names.unpicked", "redaction", ("intake.facts",), ticks=_count())
 # The secrets of this or a linked case changed; documents and typed text are searched again.
@@ -746,6 +750,8 @@ _event(
 )
 # A hold forbids deleting the file.
 _event("deletion.stopped", "storage", ("intake.facts",), document=_id())
+# Whether an export of this case, or of all, awaits somebody other than `by`, and until when.
+_event("export.awaited", "storage", ("intake.facts",), by=_ids(), waits=_flag(), until=_instant())
 # An export that this person proposed was confirmed.
 _event("export.agreed", "storage", ("intake.facts",), person=_id())
 # A copy of the keyring has not answered for some minutes. It is sent once for each outage.

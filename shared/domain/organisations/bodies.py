@@ -29,7 +29,12 @@ _NAMES = {
     Body.NSPCC: "NSPCC",
 }
 
+ONLY_PRACTICE = "only-practice"
 NOTICE_REASONS = {
+    ONLY_PRACTICE: (
+        "This was only practice, before the site went live. If the case is real, press Try again "
+        "to send it."
+    ),
     "ended-after-a-restore": "A manager chose not to send this after a restore from a backup.",
     "notice-no-address": "Lockgate has no email address for this body.",
     "notice-address": "The mail server refuses this body's address. Tell an administrator.",
