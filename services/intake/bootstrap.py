@@ -29,8 +29,11 @@ from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
 from services.intake.review.handlers import checked_texts, projections
 from services.intake.review.handlers.correspondence.dispatch import on_dispatch_changed
-from services.intake.review.handlers.decision import marks
-from services.intake.review.handlers.decision.completing import settle_differences
+from services.intake.review.handlers.decision import lapsing, marks, signing
+from services.intake.review.handlers.decision.completing import (
+    keep_sent_signatures,
+    settle_differences,
+)
 from services.intake.review.handlers.information_requests.on_record import on_schedule_prepared
 from services.intake.review.handlers.information_requests.requesters import announce_after_move
 from services.intake.review.handlers.learning.owners import remind_owners
@@ -44,6 +47,8 @@ from services.intake.review.handlers.publication.questioned_copies import (
     on_edition_paused,
     on_edition_questioned,
 )
+from services.intake.review.handlers.second_answers import on_answer_awaited
+from services.intake.review.handlers.start.waiting_referrals import remind_of_referrals
 from services.intake.review.handlers.team import roles as team_roles
 from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
@@ -70,6 +75,7 @@ RECORDS = (*OWN_RECORDS, *PEOPLE_RECORDS)
 CLOCK_SECONDS = 60.0
 SWEEP_SECONDS = 20.0
 ABANDON_SECONDS = 3600.0
+REFERRAL_SECONDS = 3600.0
 
 
 def build(
@@ -112,6 +118,8 @@ def build(
         labels=lambda case, uow: list_offered_labels(case, uow, desk),
         texter=texter,
         sandbox=sandbox,
+        would_lapse=lapsing.would_lapse,
+        on_signatory_removed=lambda case, uow: signing.follow_removal(case, uow, desk),
     )
     staff = PeopleStaff(vault, clock)
     max_upload = min(MAX_SIZE, scanner.max_bytes or MAX_SIZE)
@@ -207,6 +215,14 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         reviewer_tokens.end_with_access(event, uow, desk.vault)
         projections.release_recalled(event, uow)
 
+    def note_pack_sent(event: Event, uow: UnitOfWork) -> None:
+        keep_sent_signatures(event, uow, desk)
+        on_pack_sent(event, uow, desk)
+
+    def note_receipt(event: Event, uow: UnitOfWork) -> None:
+        keep_sent_signatures(event, uow, desk)
+        projections.on_panel_receipt(event, uow, desk)
+
     return {
         "upload.received": check,
         "register.people-listed": note_register,
@@ -223,6 +239,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
             ("copies.closed", "copies.unasked", "names.unpicked", "papers.altered"),
             projections.tell_managers,
         ),
+        **dict.fromkeys(("names.awaited", "export.awaited"), on_answer_awaited),
         "export.agreed": projections.tell_of_export,
         "keyring.away": projections.tell_administrators,
         "conversion.failed": projections.tell_of_failed_conversion,
@@ -248,8 +265,8 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "decision.marked": marks.on_text_checked,
         "dispatch.changed": partial(on_dispatch_changed, desk=desk),
         "panel.pack-rehearsed": partial(on_pack_rehearsed, desk=desk),
-        "panel.pack-sent": partial(on_pack_sent, desk=desk),
-        "panel.receipt-recorded": partial(projections.on_panel_receipt, desk=desk),
+        "panel.pack-sent": note_pack_sent,
+        "panel.receipt-recorded": note_receipt,
     }
 
 
@@ -289,6 +306,11 @@ def ticks(
         Tick("intake.abandon-uploads", ABANDON_SECONDS, abandon),
         Tick("intake.resume-packs", CLOCK_SECONDS, PackResumer(units, desk).resume_packs),
         Tick("intake.reminders", CLOCK_SECONDS, remind),
+        Tick(
+            "intake.remind-of-referrals",
+            REFERRAL_SECONDS,
+            partial(remind_of_referrals, units, desk),
+        ),
         Tick("intake.take-down-withdrawn", SWEEP_SECONDS, lambda: take_down_withdrawn(units, desk)),
         Tick("intake.reconcile-copies", SWEEP_SECONDS, lambda: reconcile_copies(units, desk)),
         Tick("intake.cover-leave", CLOCK_SECONDS, lambda: team_roles.update_cover(units, desk)),

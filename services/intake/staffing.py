@@ -25,6 +25,11 @@ class PeopleStaff:
         """The people who manage this case now."""
         return self._holding(case, Role.MANAGER, uow)
 
+    def list_all_managers(self, uow: UnitOfWork) -> tuple[str, ...]:
+        """Return the partnership's active managers, whatever their cases."""
+        people = uow.find(Person, active=True, order_by="id")
+        return tuple(person.id for person in people if Role.MANAGER in person.roles)
+
     def managed(self, cases: Collection[str], uow: UnitOfWork) -> frozenset[str]:
         """Those of these cases that somebody manages now."""
         manager = Role.MANAGER.value

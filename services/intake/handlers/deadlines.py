@@ -314,6 +314,7 @@ def refresh(case: str, cause: str, *, uow: UnitOfWork, desk: Desk) -> int:
     calendar, today = desk.calendar(uow), desk.today()
     known = {one.id: one for one in uow.find(Standing, case=case)}
     managers = desk.staff.managers(case, uow)
+    reminded = managers or desk.staff.list_all_managers(uow)
     changed = 0
     requests = [_postpone_if_held(one, today, uow) for one in uow.find(AgencyRequest, case=case)]
     facts = _facts(case, requests, uow)
@@ -325,7 +326,7 @@ def refresh(case: str, cause: str, *, uow: UnitOfWork, desk: Desk) -> int:
     _keep_place(found, views, today, uow, unheeded=not managers and not over)
     for view in views:
         key = f"{view.about or case}.{view.code}"
-        owners = managers
+        owners = reminded
         if view.code is ClockCode.C7 and reminder_for(view) is not Reminder.NONE:
             owners = tuple(dict(desk.staff.signatories(case, uow)))
         elif view.code is ClockCode.C2 and views[0].is_open:
@@ -337,7 +338,7 @@ def refresh(case: str, cause: str, *, uow: UnitOfWork, desk: Desk) -> int:
         if request.state is RequestState.CANCELLED:
             continue
         key = f"{request.id}.{ClockCode.C6}"
-        owners = (*managers, *officers_for(request, uow, desk))
+        owners = (*reminded, *officers_for(request, uow, desk))
         turn = _Turn(key, case, request.id, cause, owners)
         view = reckoned_return
         if over and view.is_open:

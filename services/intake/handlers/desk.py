@@ -39,6 +39,10 @@ class Staff(Protocol):
         """The people who manage this case now."""
         ...
 
+    def list_all_managers(self, uow: UnitOfWork) -> tuple[str, ...]:
+        """Return the partnership's active managers, whatever their cases."""
+        ...
+
     def managed(self, cases: Collection[str], uow: UnitOfWork) -> frozenset[str]:
         """Those of these cases that somebody manages now."""
         ...
