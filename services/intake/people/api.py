@@ -220,9 +220,7 @@ def _add_members(api: Any, desk: Desk) -> None:
     @guarded(Action.CASE_MANAGE, target=case_of_membership(desk))
     @api.response(204)
     def revoke(case: str, membership: str) -> None:  # noqa: ARG001 - checked by the guard
-        """Take a role away; a second time changes nothing."""
+        """Take a role away. A signature on an unsent pack lapses; the last manager must stay."""
         with desk.uow_factory() as uow:
-            directory.revoke(
-                membership, uow=uow, vault=desk.vault, clock=desk.clock, by=identity().actor
-            )
+            colleagues.remove(membership, by=identity().actor, uow=uow, desk=desk)
             uow.commit()

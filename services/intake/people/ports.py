@@ -21,7 +21,9 @@ class Desk:
     """The ports that the front desk's pages use. ``sign`` is intake's Ed25519 key.
 
     ``labels`` are those of the people on a case's register. Without a ``texter`` codes are only
-    read out.
+    read out. Signatures belong to the review process, which lies above this package:
+    ``would_lapse`` says whether removing a person from a case would end one, and
+    ``on_signatory_removed`` ends it.
     """
 
     uow_factory: UnitOfWorkFactory
@@ -34,3 +36,5 @@ class Desk:
     labels: Callable[[str, UnitOfWork], tuple[str, ...]] = _no_labels
     texter: CodeTexter | None = None
     sandbox: Sandbox | None = None
+    would_lapse: Callable[[str, str, UnitOfWork], bool] = lambda _case, _person, _uow: False
+    on_signatory_removed: Callable[[str, UnitOfWork], None] = lambda _case, _uow: None

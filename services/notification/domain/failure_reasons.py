@@ -42,6 +42,8 @@ _REASONS = {
         "An agency corrected or withdrew one of its documents. The partners must sign a new "
         "decision."
     ),
+    "signature-lapsed": "A signatory was removed after signing. It is sent once their partner has "
+    "signed again.",
     "decision-replaced": "The partners signed a newer decision. Its pack goes instead.",
     "pack-content": "A part of the pack is not what was signed or approved. Tell an administrator.",
     "carrier-missing": "No gateway is set up for this. Tell an administrator.",

@@ -149,27 +149,30 @@ def _plain(words: str) -> str:
     return "-".join(re.findall(r"[A-Za-z0-9]+", words))
 
 
-def composition(ready: Sequence[Annex]) -> str:
-    """A short hash of which objects a pack is made from; another annex, another hash."""
+def composition(ready: Sequence[Annex], signatures: str = "") -> str:
+    """A short hash of which objects a pack is made from: its annexes and its signatures."""
     listed = "\n".join(
         f"{annex.name}|{annex.edition.object}|{annex.edition.sha256}" for annex in ready
     )
-    return hashlib.sha256(listed.encode()).hexdigest()[:16]
+    return hashlib.sha256((listed + signatures).encode()).hexdigest()[:16]
 
 
 def pack_object(pack: Pack, ready: Sequence[Annex], *, practice: bool = False) -> str:
     """The vault id of a pack made from these annexes.
 
     An attempt that died after sealing leaves an object; when an annex has changed since, it must
-    not be taken for the pack. Nor must an object that was made for the practice receiver.
+    not be taken for the pack. Nor must an object that was made for the practice receiver, or with
+    a signature that has lapsed.
     """
-    name = f"{pack.id}.{composition(ready)}{_PRACTICE if practice else _REAL}"
+    name = f"{pack.id}.{composition(ready, pack.signatures)}{_PRACTICE if practice else _REAL}"
     return f"{name}.files" if pack.by_mail else name
 
 
 def is_made_from(pack: Pack, ready: Sequence[Annex]) -> bool:
     """Return whether the pack's sealed object holds exactly these annexes."""
-    return pack.object.startswith(f"{pack.id}.{composition(ready)}")
+    # Up to 0.7.0 an object was named after its annexes alone.
+    hashes = (composition(ready, pack.signatures), composition(ready))
+    return pack.object.startswith(tuple(f"{pack.id}.{digest}" for digest in hashes))
 
 
 def has_practice_mark(pack: Pack) -> bool:

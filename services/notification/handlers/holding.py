@@ -1,5 +1,6 @@
-"""Packs that must not leave: for a text that identifies somebody, a lost annex, a newer decision.
+"""Packs that must not leave.
 
+The reason is a text that identifies somebody, a lost annex, a lapsed signature or a newer decision.
 Each may be heard of before the pack itself. So it is remembered, and the packs of the case are
 looked at again whenever there is news of a pack, a text or a document.
 """
@@ -26,8 +27,8 @@ from shared.records.newest import keep_newest
 
 _TEXT, _ANNEX, _REGISTER = "decision-blocked", "annex-gone", "register-differs"
 """Why a pack is held back; the e-mail that says so has the same name."""
-_REPLACED = "decision-replaced"
-"""Another reason, which nobody is told by e-mail: there is nothing left to do."""
+_REPLACED, _LAPSED = "decision-replaced", "signature-lapsed"
+"""Other reasons, which nobody is told by e-mail: the partners sign, and another pack goes."""
 _UNSENT = (PackState.WAITING, PackState.READY, PackState.HELD)
 _HOLDER = Actor("notification", "hold-pack")
 
@@ -56,6 +57,18 @@ def on_document_gone(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Cloc
         settle_packs(event, uow, vault=vault, clock=clock)
 
 
+def on_signatures_lapsed(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock) -> None:
+    """``signatures.lapsed``: no pack leaves with these signatures."""
+    keep_newest(Obstacle(event.body["signatures"], event.case, _LAPSED, event.sequence), uow)
+    settle_packs(event, uow, vault=vault, clock=clock)
+
+
+def awaits_new_signature(pack: Pack, uow: UnitOfWork) -> bool:
+    """Return whether a pack that the Panel does not have holds a signature that has lapsed."""
+    is_unsent = pack.state in {*_UNSENT, PackState.REHEARSED}
+    return is_unsent and bool(uow.count(Obstacle, id=pack.signatures))
+
+
 def settle_packs(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock) -> None:
     """Hold back the packs of the event's case that must not leave, and let go what may again.
 
@@ -77,6 +90,8 @@ def obstacle_of(pack: Pack, uow: UnitOfWork, vault: Vault) -> str:
     parts = [text_id(pack.decision, pack.version), *pack.annexes]
     if pack.state in _UNSENT:  # a register that differs stops only the sending
         parts.append(pack.case)
+    if awaits_new_signature(pack, uow):
+        return _LAPSED
     if _TEXT in found.values():  # it may be the reasons of a dissent
         signed = signature_ids(pack, lambda name, place: vault.open(name, place, _HOLDER))
         parts += [text_id(signature, pack.version) for signature in signed]
@@ -96,7 +111,7 @@ def _hold(held: Pack, event: Event, uow: UnitOfWork, clock: Clock) -> None:
     stop_deliveries(held, held.reason, uow)
     unreadable = {"pack": held.id, "documents": []}
     uow.emit("pack.readable", case=held.case, aggregate=held.id, body=unreadable)
-    if held.reason == _REPLACED:
+    if held.reason in {_REPLACED, _LAPSED}:
         return
     tell_all(
         uow,

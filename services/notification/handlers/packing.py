@@ -30,7 +30,8 @@ from services.notification.domain.records import (
     PanelEdition,
     ProvedDocument,
 )
-from services.notification.handlers.holding import settle_packs
+from services.notification.handlers.holding import awaits_new_signature, settle_packs
+from services.notification.handlers.practice_packs import forget_delivery
 from services.notification.handlers.references import open_reference, seal_reference
 from services.notification.handlers.telling import people_with, say_settled, tell, tell_all
 from services.notification.pack.pack_content import PackParts, build_content
@@ -73,11 +74,17 @@ CheckReceipt = Callable[[bytes], Mapping[str, object]]
 def on_decision_completed(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock) -> None:
     """Start the pack of a completed decision, which goes instead of an earlier one.
 
-    It is held back at once if it must not leave.
+    It is held back at once if it must not leave. After a signature has lapsed, the same version is
+    completed a second time, and its pack is made again with the new signatures.
     """
     body = event.body
     key = pack_id(body["decision"], body["version"])
-    if uow.find(Pack, id=key):
+    for known in uow.find(Pack, id=key):
+        if known.signatures == body["signatures"] or not awaits_new_signature(known, uow):
+            return
+        signed_anew = replace(known, signatures=body["signatures"], created_at=event.occurred_at)
+        uow.save(forget_delivery(signed_anew))
+        settle_packs(event, uow, vault=vault, clock=clock)
         return
     pack = Pack(
         id=key,

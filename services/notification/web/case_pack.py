@@ -88,6 +88,9 @@ class PackDesk:
         """None until a decision was opened for signature."""
         with self.desk.units() as uow:
             packs = uow.find(Pack, case=case, order_by="created_at", descending=True)
+            if uow.count(Draft, id=case):
+                # Whoever signs in place of a removed signatory must see the pack that would leave.
+                packs = [pack for pack in packs if not holding.awaits_new_signature(pack, uow)]
             drafts = [
                 draft
                 for draft in map(as_pack, uow.find(Draft, id=case))

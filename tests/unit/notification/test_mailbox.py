@@ -23,10 +23,12 @@ from shared.adapters.mail.smime import read_certificate
 from shared.adapters.mail.smtp import SmtpMail, SmtpPlace
 from shared.crypto.keys import public_key_to_pem
 from shared.domain.access.policy import Role
-from shared.ports.vault import Actor
+from shared.domain.errors import Unavailable
+from shared.ports.vault import Actor, ObjectContext
 from shared.records.restore_holds import PAUSED, HoldKind, RestoreHold
 from shared.sealed.edition_titles import seal_title
 from tests.builders.notification.mailbox import (
+    ADDRESS,
     FILES,
     MAILBOX,
     PDF,
@@ -522,3 +524,30 @@ def test_a_correction_heads_the_cover_and_stays_out_of_the_email(site: MailSite,
     assert message["Subject"].startswith("Correction to rapid review CSPR-2026-0001")
     assert "two visits" not in message.get_body().get_content()
     assert "What is corrected There were two visits." in pages(attachments(message)[PDF])[0]
+
+
+def test_a_pack_whose_signature_lapsed_leaves_only_with_the_new_signatures(room: Room):
+    """It was sealed already. The old completion, heard again, changes nothing."""
+    site = MailSite(room, room.mail).people()
+    room.mail.trouble = Unavailable("mail-unavailable", "Busy.")
+    site.sign()
+    old = room.pack()
+    room.hear("signatures.lapsed", signatures=old.signatures)
+    room.mail.trouble = None
+    site.announce()
+    site.turn(3, 600)
+    assert (room.pack().state, room.pack().reason) == ("held", "signature-lapsed")
+    place, actor = ObjectContext(CASE, "dec-1", 1, "receipt"), Actor("intake", "sign")
+    anew = room.vault.read(old.signatures, place, actor).replace(b"too soon", b"too late")
+    room.vault.seal("signed-anew", place, [anew], actor)
+    room.hear(
+        "decision.completed", decision="dec-1", version=1, object=old.content,
+        signatures="signed-anew", content_hash=old.content_hash, sin_reference="SIN-2026-1",
+        annexes=list(old.annexes),
+    )  # fmt: skip
+    site.announce()
+    site.turn()
+    [mail] = [mail for mail in room.mail.sent if mail.to == ADDRESS]
+    text = " ".join(pages(next(file.data for file in mail.attachments if file.name == PDF)))
+    assert "too late" in text
+    assert "too soon" not in text

@@ -7,8 +7,9 @@
 A cleared version waits while the Panel's copy of its rapid review document is not approved.
 
 Rules kept here: a version that is not cleared is never signed; a signature binds one seat to one
-content hash; a complete decision never changes; without the notification's reference nothing is
-prepared or completed. A dissent is a signature with reasons: the split goes to the Panel with it.
+content hash; a complete decision's text never changes; without the notification's reference nothing
+is prepared or completed. A dissent is a signature with reasons: the split goes to the Panel with
+it. A complete decision opens again if one of its signatures lapses before its pack has left.
 """
 
 import json
@@ -264,18 +265,22 @@ class DecisionVersion:
 
 
 class SignatureState(StrEnum):
-    """A dissent's reasons go to the Panel, so they are checked for identifiers like the rest."""
+    """A dissent's reasons go to the Panel, so they are checked for identifiers like the rest.
+
+    LAPSED: a manager removed the signer from the case before the pack left.
+    """
 
     CHECKING = "checking"
     SIGNED = "signed"
     BLOCKED = "blocked"
+    LAPSED = "lapsed"
 
 
 @dataclass(frozen=True, slots=True)
 class Signature:
     """One seat's signature (or dissent) on one version of a decision.
 
-    A seat signs a version once; only a dissent whose reasons were blocked may be signed again.
+    A seat signs a version once, unless its signature lapsed or its dissent's reasons were blocked.
     ``reason_object`` is the sealed canonical JSON of a dissent's reasons.
     """
 
@@ -300,6 +305,11 @@ class Signature:
     def seat_code(self) -> str:
         """The code of the case's seat."""
         return seat_code(self.seat, self.seat_number)
+
+    @property
+    def takes_seat(self) -> bool:
+        """Whether nobody else can sign this version for its seat."""
+        return self.state in {SignatureState.SIGNED, SignatureState.CHECKING}
 
 
 @dataclass(frozen=True, slots=True)

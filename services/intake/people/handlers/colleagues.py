@@ -14,6 +14,7 @@ from services.intake.people.handlers.directory import PersonView
 from services.intake.people.hashing import fresh_secret
 from services.intake.people.ports import Desk
 from services.intake.people.records import CaseMembership, Change, Invitation, Person, Session
+from services.intake.people.team import LeaveCover
 from shared.domain.access.policy import Role
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
@@ -138,3 +139,32 @@ def _send_link(
     changes.tell("link-waits", person.id, asked, uow)
     managers = changes.managers_of(person, now, uow)
     changes.tell("member-link-made", person.id, managers - asked - {by}, uow)
+
+
+def remove(membership_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> CaseMembership:
+    """Take a role away on a manager's word. A signatory's signature on an unsent pack lapses.
+
+    Raises Conflict ``last-manager`` if nobody would manage the case afterwards.
+    """
+    membership = uow.get(CaseMembership, membership_id)
+    if membership.revoked_at is not None:
+        return membership
+    if membership.role == Role.MANAGER and membership.person == by:
+        _require_other_manager(membership, uow)
+    directory.revoke(membership.id, uow=uow, vault=desk.vault, clock=desk.clock, by=by)
+    if membership.role == Role.SIGNATORY:
+        desk.on_signatory_removed(membership.case, uow)
+    return membership
+
+
+def _require_other_manager(leaving: CaseMembership, uow: UnitOfWork) -> None:
+    # A deputy's role ends when the colleague for whom she stands in leaves the case.
+    covers = {cover.id for cover in uow.find(LeaveCover, case=leaving.case)}
+    for other in directory.members_of(leaving.case, uow=uow, role=Role.MANAGER):
+        is_active = uow.count(Person, id=other.person, active=True)
+        if other.id != leaving.id and other.id not in covers and is_active:
+            uow.save(other)  # Of two managers who leave at once, one is told to try again.
+            return
+    raise Conflict(
+        "last-manager", "You are the only manager of this case. Add another manager first."
+    )

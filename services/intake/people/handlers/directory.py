@@ -201,12 +201,14 @@ def change_roles(
     Links and API tokens that they made with a role or at an agency that they leave end. Whoever
     loses a role leaves the standing team.
 
-    Raises Invalid ``roles``, ``agency`` or ``…-missing``.
+    Raises Invalid ``roles``, ``agency`` or ``…-missing``, and Conflict ``last-administrator``.
     """
     checked = domain.check_roles(roles, agency)
     if agency:
         uow.get(Agency, agency)
     person = _account(person_id, uow)
+    if person_id == by and Role.ADMINISTRATOR in set(person.roles) - set(checked):
+        _require_other_administrator(person_id, uow)
     changed = sessions.bump(replace(person, roles=checked, agency=agency), uow)
     team_leavers.note_roles(person_id, {*person.roles, *checked}, uow)
     now = _now(clock)
@@ -216,6 +218,18 @@ def change_roles(
     if Role.AGENCY_OFFICER not in person.roles or person.agency != agency:
         _tell_agency(changed, by, now, uow)
     _log_access(changed, by, vault)
+
+
+def _require_other_administrator(leaving: str, uow: UnitOfWork) -> None:
+    for other in uow.find(Person, active=True):
+        # Somebody who is only invited does not count: the link ends with its maker's role.
+        if other.id != leaving and Role.ADMINISTRATOR in other.roles and other.password_hash:
+            uow.save(other)  # Of two administrators who leave at once, one is told to try again.
+            return
+    raise Conflict(
+        "last-administrator",
+        "You are the only administrator. First give the role to somebody else who can sign in.",
+    )
 
 
 def set_active(

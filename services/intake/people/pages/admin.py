@@ -359,6 +359,7 @@ def _back(path: str) -> Response:
 
 
 _MESSAGES = {
+    "last-administrator": ("roles", ""),
     "person-exists": ("email", "Somebody already has an account with this email address"),
     "days": ("days", ""),
     "scopes": ("scopes", ""),

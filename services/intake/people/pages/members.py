@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any, cast
 
-from flask import Blueprint, Response, flash, make_response, redirect
+from flask import Blueprint, Response, flash, make_response, redirect, render_template, request
 from marshmallow import Schema, fields, validate
 
 from services.intake.people.handlers import colleagues, directory
@@ -62,11 +62,17 @@ def blueprint(desk: Desk) -> Blueprint:
     @guarded(Action.CASE_MANAGE, target=case_of_membership(desk))
     def revoke_send(case: str, membership: str) -> Response:
         manager = identity().subject.person
-        with desk.uow_factory() as uow:
-            removed = directory.revoke(
-                membership, uow=uow, vault=desk.vault, clock=desk.clock, by=manager
-            )
-            uow.commit()
+        if "lapse" not in request.form and (warning := _warn_of_lapse(desk, membership)):
+            return make_response(warning)
+        try:
+            with desk.uow_factory() as uow:
+                removed = colleagues.remove(membership, by=manager, uow=uow, desk=desk)
+                uow.commit()
+        except Conflict as error:
+            if error.code != "last-manager":
+                raise
+            refused = Form({}, {"role": Role.MANAGER.value}, {"person": error.message})
+            return make_response(render_people(desk, case, refused), 409)
         if removed.person == manager and removed.role == Role.MANAGER:
             # The case's own pages are closed to them from now on.
             flash("You are no longer a manager of that case.", "success")
@@ -75,6 +81,18 @@ def blueprint(desk: Desk) -> Blueprint:
         return cast(Response, redirect(f"/cases/{case}/people", 303))
 
     return pages
+
+
+def _warn_of_lapse(desk: Desk, membership: str) -> str:
+    """Return the page that asks first, if removing this role would make a signature lapse."""
+    with desk.uow_factory() as uow:
+        held = uow.get(CaseMembership, membership)
+        signs = held.role == Role.SIGNATORY and held.revoked_at is None
+        if not (signs and desk.would_lapse(held.case, held.person, uow)):
+            return ""
+        name = directory.name_of(held.person, uow=uow, vault=desk.vault)
+    back = f"/cases/{held.case}/people"
+    return render_template("people/remove_signer.html", held=held, name=name, back=back)
 
 
 def case_of_membership(desk: Desk) -> TargetOf:

@@ -104,5 +104,21 @@ def signatures_on(decision: Decision, uow: UnitOfWork) -> list[Signature]:
 
 def last_signatures(signatures: Sequence[Signature]) -> dict[str, Signature]:
     """By the code of each seat its signature that stands, or else its last blocked dissent."""
-    standing = [one for one in signatures if one.state is not SignatureState.BLOCKED]
-    return {one.seat_code: one for one in (*signatures, *standing)}
+    blocked = [signature for signature in signatures if signature.state is SignatureState.BLOCKED]
+    standing = [signature for signature in signatures if signature.takes_seat]
+    return {signature.seat_code: signature for signature in (*blocked, *standing)}
+
+
+def ask_to_sign(decision: Decision, people: Collection[str], uow: UnitOfWork) -> None:
+    """Tell these signatories that the current version waits for them."""
+    uow.emit(
+        "decision.opened-for-signature",
+        case=decision.case,
+        aggregate=decision.id,
+        body={
+            "decision": decision.id,
+            "version": decision.version,
+            "content_hash": decision.content_hash,
+            "people": sorted(people),
+        },
+    )

@@ -58,9 +58,8 @@ def is_late(at) -> bool:
 
 def tell_sent(at):
     """Notification says that the mail server took the pack."""
-    at.tell(
-        "panel.pack-sent", pack=f"pack-{at.decision.id}", sent_at=at.site.clock.now().isoformat()
-    )
+    decision, now = at.decision.id, at.site.clock.now().isoformat()
+    at.tell("panel.pack-sent", decision=decision, pack=f"pack-{decision}", sent_at=now)
 
 
 def test_a_lost_check_of_the_cover_is_asked_for_again(at):

@@ -219,6 +219,9 @@ def test_cover_ends_when_the_deputy_or_the_colleague_loses_a_role_or_is_shut_out
 def test_a_manager_who_leaves_a_case_is_led_to_a_page_that_she_may_see(site, manager, first):
     """The case's own pages would tell her "Page not found"."""
     (role,) = site.find(CaseMembership, case=first, person=MANAGER, revoked_at=None)
+    site.add_person("per-next")
+    with site.unit() as uow:
+        site.desk.staff.grant(first, "per-next", Role.MANAGER, "", by=MANAGER, uow=uow)
     sent = manager.send(f"/cases/{first}/people/{role.id}/revoke", {}, of="/team")
     landed = manager.get(sent.location)
     assert landed.status_code == 200

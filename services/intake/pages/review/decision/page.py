@@ -9,6 +9,7 @@ from services.intake.domain.deadlines.clocks import c5, headline
 from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.decision.decisions import Decision, DecisionState, texts_of
 from services.intake.front import Front, actor
+from services.intake.handlers.case_records import Recording
 from services.intake.handlers.deadlines import timeline
 from services.intake.pages.review.decision import form as decision_form
 from services.intake.pages.review.decision import second_reader
@@ -16,7 +17,7 @@ from services.intake.pages.review.decision.words import STAGES, STATES, paragrap
 from services.intake.review.handlers.decision import decisions, marks, signing
 from services.intake.review.handlers.decision import drafts as decision_drafts
 from services.intake.review.handlers.decision.annexes import current_review
-from services.intake.review.handlers.decision.pack_gaps import find_gaps
+from services.intake.review.handlers.decision.pack_gaps import find_gaps, is_review_changed
 from services.intake.review.handlers.decision.page import ShownDecision, listed, shown_decision
 from services.intake.review.handlers.panel.pack_hold import set_hold
 from services.intake.review.handlers.panel.unsent_packs import find_unsent_packs
@@ -95,10 +96,12 @@ def _page(front: Front, case: str, form: Form, status: int = 200) -> Any:
         has_review = bool(current_review(case, uow))
         doubts = marks.has_doubts(case, uow)
         late = [one for one in find_unsent_packs(uow, [case]) if one.is_late(desk.clock.now())]
-        gaps, differences = None, list[str]()
+        gaps, differences, review_changed = None, list[str](), False
         if shown and shown.decision.state is not DecisionState.COMPLETE:
             differences += list_differences(case, uow, desk)
-            gaps = find_gaps(decisions.current_version(shown.decision, uow), uow, desk)
+            version = decisions.current_version(shown.decision, uow)
+            gaps = find_gaps(version, uow, desk)
+            review_changed = is_review_changed(version, Recording(case, actor(), uow, desk))
     return render_template(
         "review/decision.html",
         case=kept,
@@ -113,6 +116,7 @@ def _page(front: Front, case: str, form: Form, status: int = 200) -> Any:
         has_review=has_review,
         doubts=doubts,
         gaps=gaps,
+        review_changed=review_changed,
         differences=differences,
         late_pack=late[0] if late else None,
         partnership=desk.partnership,

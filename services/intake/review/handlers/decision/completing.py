@@ -27,6 +27,7 @@ from services.intake.handlers.documents.naming import names_of
 from services.intake.handlers.text_checks import begin_anew, is_clear
 from services.intake.log_entries import log_made_again
 from services.intake.people.handlers import directory
+from services.intake.review.handlers.decision.lapsing import lapse_signatures
 from services.intake.review.handlers.decision.pack_gaps import describe_for_panel, find_gaps
 from services.intake.review.handlers.seats import (
     appointment_of,
@@ -37,7 +38,7 @@ from services.intake.review.handlers.seats import (
 )
 from services.intake.review.handlers.start.cases import read_cleared_reference, sin_reference
 from services.intake.review.handlers.start.register_differences import list_differences
-from shared.contracts.envelope import canonical
+from shared.contracts.envelope import Event, canonical
 from shared.domain.calendar import local_date
 from shared.domain.errors import Conflict
 from shared.domain.typed_text import IN_COVER, SEAT_BODY, SIGNATORY_POST, SIN_REFERENCE
@@ -107,6 +108,8 @@ def complete_if_signed(decision_id: str, uow: UnitOfWork, desk: Desk) -> None:
 
     One that is on hold stays open, as it does while the notification and the register disagree.
     """
+    # Up to 0.7.0, removing a signer left his signature standing.
+    lapse_signatures(uow.get(Decision, decision_id).case, uow, desk)
     decision = uow.get(Decision, decision_id)
     if decision.held_at or list_differences(decision.case, uow, desk):
         return
@@ -134,6 +137,30 @@ def complete_if_signed(decision_id: str, uow: UnitOfWork, desk: Desk) -> None:
     _announce("decision.completed", decision, sealed, uow)
     if not decision.is_correction:
         _tell_the_clocks(version, max(one.signed_at for one in standing), uow, desk)
+
+
+def keep_sent_signatures(event: Event, uow: UnitOfWork, desk: Desk) -> None:
+    """Complete a decision again whose pack left before its stop was heard of.
+
+    The Panel holds those signatures, so the record must show them. The manager can correct it.
+    """
+    decision = uow.get(Decision, event.body["decision"])
+    of_this_version = decision.signatures.startswith(
+        f"{version_id(decision.id, decision.version)}."
+    )
+    if decision.state is DecisionState.COMPLETE or not of_this_version:
+        return
+    context = ObjectContext(decision.case, decision.id, decision.version, "receipt")
+    sealed = desk.vault.read(decision.signatures, context, service_actor("complete-decision"))
+    sent = {signature["id"] for signature in json.loads(sealed)["signatures"]}
+    for signature in signatures_on(decision, uow):
+        state = SignatureState.SIGNED if signature.id in sent else SignatureState.LAPSED
+        uow.save(replace(signature, state=state))
+    signed_at = max(signature.signed_at for signature in uow.find(Signature, id=tuple(sent)))
+    uow.save(replace(decision, state=DecisionState.COMPLETE, completed_at=signed_at, held_at=None))
+    if not decision.is_correction:
+        version = uow.get(DecisionVersion, version_id(decision.id, decision.version))
+        _tell_the_clocks(version, signed_at, uow, desk)
 
 
 def announce_completed(decision: Decision, uow: UnitOfWork) -> None:
@@ -268,8 +295,10 @@ def _tell_the_clocks(
         refresh(version.case, "signed", uow=uow, desk=desk)
         return
     now = desk.clock.now()
+    # A decision is completed a second time after one of its signatures has lapsed.
+    times = uow.count(ClockFact, case=version.case, evidence=version.decision)
     fact = ClockFact(
-        id=f"fact-{version.decision}",
+        id=f"fact-{version.decision}.{times + 1}" if times else f"fact-{version.decision}",
         case=version.case,
         kind=kind,
         happened_at=signed_at,

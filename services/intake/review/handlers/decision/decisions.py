@@ -1,6 +1,5 @@
 """Writing the partners' decision: every edit a version, checked for identifiers before signing."""
 
-from collections.abc import Collection
 from dataclasses import replace
 from hashlib import sha256
 
@@ -26,7 +25,7 @@ from services.intake.review.handlers.decision.annexes import (
     is_approved,
 )
 from services.intake.review.handlers.decision.completing import complete_if_signed, draft_pack
-from services.intake.review.handlers.seats import seats_of, serving, signatures_on
+from services.intake.review.handlers.seats import ask_to_sign, seats_of, serving, signatures_on
 from services.intake.review.handlers.start.cases import sin_reference
 from shared.contracts.envelope import Event
 from shared.domain.copies.audience import AudienceKind
@@ -285,21 +284,6 @@ def on_document_proved(event: Event, uow: UnitOfWork) -> None:
     for decision in uow.find(Decision, case=event.case, state=states):
         if current_version(decision, uow).review_document == copy.id:
             _check(decision, uow)
-
-
-def ask_to_sign(decision: Decision, people: Collection[str], uow: UnitOfWork) -> None:
-    """Tell these signatories that the current version waits for them."""
-    uow.emit(
-        "decision.opened-for-signature",
-        case=decision.case,
-        aggregate=decision.id,
-        body={
-            "decision": decision.id,
-            "version": decision.version,
-            "content_hash": decision.content_hash,
-            "people": sorted(people),
-        },
-    )
 
 
 def decision_blocked(

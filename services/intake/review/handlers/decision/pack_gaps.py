@@ -8,11 +8,12 @@ from services.intake.domain.decision.decisions import DecisionVersion
 from services.intake.domain.documents.accepted import Document, DocumentState
 from services.intake.domain.drafts import SentDraft
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
-from services.intake.handlers.case_records import holding
+from services.intake.handlers.case_records import Recording, holding
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.requests.asked_agencies import list_asked_agencies
 from services.intake.people.records import AgencyKind
-from services.intake.review.handlers.rapid_review.writing import SAFETY_ACTION
+from services.intake.review.handlers.papers.word_files import fingerprint_of
+from services.intake.review.handlers.rapid_review.writing import SAFETY_ACTION, rapid_review
 from shared.domain.calendar import local_date
 from shared.domain.document_names import sender_of
 from shared.domain.organisations.agency_kinds import word_agencies
@@ -62,6 +63,17 @@ def find_gaps(version: DecisionVersion, uow: UnitOfWork, desk: Desk) -> PackGaps
         _list_agencies(version.case, uow),
         len(holding(SAFETY_ACTION, version.case, uow, outcome="no")),
     )
+
+
+def is_review_changed(version: DecisionVersion, at: Recording) -> bool:
+    """Return whether the rapid review's text here differs from the document that the pack takes.
+
+    A review that was uploaded as a file cannot be compared. Opening the text is on the log.
+    """
+    sent = at.uow.find(SentDraft, id=version.review_document or "")
+    if not sent or not sent[0].fingerprint:
+        return False
+    return sent[0].fingerprint != fingerprint_of(rapid_review(at).passages)
 
 
 def describe_for_panel(gaps: PackGaps, today: date) -> dict[str, Any]:

@@ -6,7 +6,7 @@ from datetime import date
 
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.deadlines.clocks import ClockView, c5
-from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline
+from services.intake.domain.deadlines.facts import ClockFact, Timeline
 from services.intake.domain.decision.decisions import (
     Appointment,
     CaseSeat,
@@ -14,10 +14,8 @@ from services.intake.domain.decision.decisions import (
     Decision,
     DecisionState,
     Signature,
-    SignatureState,
     version_id,
 )
-from services.intake.handlers.deadlines import timeline
 from services.intake.handlers.desk import Desk
 from services.intake.review.handlers import seats
 from services.intake.review.handlers.decision.annexes import Annex, annexes_of, current_review
@@ -27,6 +25,7 @@ from services.intake.review.handlers.decision.decisions import (
     current_decision,
     current_version,
 )
+from services.intake.review.handlers.decision.lapsing import has_left
 from services.intake.review.handlers.decision.marks import marks_on
 from shared.contracts.marks import Mark
 from shared.ports.unit_of_work import UnitOfWork
@@ -75,7 +74,7 @@ def _free_seat(
     if decision is None or appointment is None or decision.state is not DecisionState.OPEN:
         return None
     signatures = seats.signatures_on(decision, uow)
-    taken = {one.seat_code for one in signatures if one.state is not SignatureState.BLOCKED}
+    taken = {one.seat_code for one in signatures if one.takes_seat}
     free = (one for one in seats.seats_of(decision.case, uow, desk) if one.value not in taken)
     return next((one for one in free if one.value == appointment.seat_code), None)
 
@@ -129,16 +128,7 @@ def shown_decision(
         annexes=tuple(annexes),
         seats=_seats(decision, marks, by, uow, desk),
         my_seat=_free_seat(decision, seats.appointment_of(case, person, uow), uow, desk),
-        left=_has_left(decision, timeline(case, uow)),
-    )
-
-
-def _has_left(decision: Decision, times: Timeline) -> bool:
-    if decision.completed_at is None:
-        return False
-    facts = (times.last({FactKind.PANEL_SENT}), times.fact(FactKind.PANEL_RECEIVED))
-    return any(
-        one and (decision.receipt or one.recorded_at >= decision.completed_at) for one in facts
+        left=has_left(decision, uow),
     )
 
 

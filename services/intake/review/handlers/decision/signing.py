@@ -37,14 +37,15 @@ from services.intake.review.handlers.decision.completing import (
     reason_context,
 )
 from services.intake.review.handlers.decision.decisions import (
-    ask_to_sign,
     current_decision,
     current_version,
     decision_blocked,
 )
+from services.intake.review.handlers.decision.lapsing import lapse_signatures
 from services.intake.review.handlers.seats import (
     POST,
     appointment_of,
+    ask_to_sign,
     seat_called,
     seats_of,
     serving,
@@ -143,6 +144,15 @@ def appoint(
     return appointment
 
 
+def follow_removal(case: str, uow: UnitOfWork, desk: Desk) -> None:
+    """After a signatory is removed: let his signature lapse, and take his name off the cover."""
+    lapse_signatures(case, uow, desk)
+    decision = current_decision(case, uow)
+    if decision and decision.state is DecisionState.OPEN:
+        uow.save(decision)  # His signature at the same time is told to try again.
+        draft_pack(decision, uow, desk)
+
+
 def _ask_late(appointment: Appointment, uow: UnitOfWork, desk: Desk) -> None:
     """Ask whoever is appointed after a decision was opened for signature."""
     decision = current_decision(appointment.case, uow)
@@ -197,9 +207,9 @@ def _entitled(decision: Decision, given: Signing, uow: UnitOfWork, desk: Desk) -
 
 
 def _voided(decision: Decision, seat: str, uow: UnitOfWork) -> int:
-    """How many dissents of the seat were blocked; raises Conflict ``seat-signed`` for any other."""
+    """How many of the seat's signatures are void; raises Conflict ``seat-signed`` if one is not."""
     earlier = [one for one in signatures_on(decision, uow) if one.seat_code == seat]
-    if any(one.state is not SignatureState.BLOCKED for one in earlier):
+    if any(one.takes_seat for one in earlier):
         raise Conflict("seat-signed", "Your partner agency has already signed this version.")
     return len(earlier)
 
@@ -217,7 +227,7 @@ def _make(
         "dissents": int(given.dissents),
         "delegate": int(appointment.delegate),
     }
-    # a seat whose dissent was voided signs anew, perhaps with the same facts
+    # a seat whose signature no longer counts signs anew, perhaps with the same facts
     about = f"signed-{version_id(decision.id, decision.version)}-{appointment.seat_code}-{voided}"
     logged = log_made_again(about, "decision-signed", decision.case, facts, desk.vault)
     signature = Signature(
@@ -280,7 +290,7 @@ def dissent_blocked(signature_id: str, places: int, *, uow: UnitOfWork, desk: De
     Once the decision is complete its signatures stand, and it is the decision that is blocked.
     """
     signature = uow.get(Signature, signature_id)
-    if signature.state is SignatureState.BLOCKED:
+    if not signature.takes_seat:
         return
     decision = uow.get(Decision, signature.decision)
     if decision.state is DecisionState.COMPLETE:

@@ -286,11 +286,10 @@ class _Reader:
         said = "Signed with dissent" if one.dissents else "Signed"
         said += f" on {self.when(one.signed_at, one.person)}{' as delegate' * one.as_delegate}"
         said += f". Entry {one.log_index} of the log."
-        said += (
-            ""
-            if one.state is SignatureState.SIGNED
-            else " It has not passed its check, and does not count."
-        )
+        if one.state is SignatureState.LAPSED:
+            said += " It lapsed, because the signer was removed before the pack was sent."
+        elif one.state is not SignatureState.SIGNED:
+            said += " It has not passed its check, and does not count."
         if one.reason_object:
             said += f"\n{reason_of(one, Actor(self._at.by, PURPOSE), self._at.desk)}"
         return said

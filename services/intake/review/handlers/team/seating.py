@@ -14,6 +14,7 @@ from services.intake.handlers.desk import Desk
 from services.intake.people.handlers import directory
 from services.intake.review.handlers.decision.completing import draft_pack
 from services.intake.review.handlers.decision.decisions import current_decision
+from services.intake.review.handlers.decision.lapsing import would_lapse
 from services.intake.review.handlers.seats import (
     seal_body,
     seat_called,
@@ -61,7 +62,8 @@ def remove_seat(case: str, code: str, *, by: str, uow: UnitOfWork, desk: Desk) -
     """Take a further seat away; those who signed for it lose their role on the case.
 
     Raises Invalid ``seat-unknown``; Conflict ``seat-statutory`` for a partner's first seat, and
-    ``signing-begun`` once somebody has signed: nobody gets round a partner who will not sign.
+    ``signing-begun`` from the first signature until the pack has left: nobody gets round a partner
+    who will not sign.
     """
     open_case_record(case, uow)
     seat = seat_called(case, code, uow)
@@ -74,6 +76,13 @@ def remove_seat(case: str, code: str, *, by: str, uow: UnitOfWork, desk: Desk) -
             "Partners have begun to sign. Save a new version of the decision first.",
         )
     leaving = {one.person for one in serving(case, uow, desk) if one.seat_code == code}
+    if any(would_lapse(case, person, uow) for person in leaving):
+        # Otherwise the pack would be made again, and leave without this partner's dissent.
+        raise Conflict(
+            "signing-begun",
+            "This partner has signed a decision whose pack has not been sent. You can remove the "
+            "partner once it has been.",
+        )
     for one in directory.members_of(case, uow=uow, role=Role.SIGNATORY):
         if one.person in leaving:
             directory.revoke(one.id, uow=uow, vault=desk.vault, clock=desk.clock, by=by)
