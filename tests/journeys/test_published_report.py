@@ -12,7 +12,7 @@ from services.commands.demo.stories.story import Story
 from shared.domain.calendar import local_date
 from tests.builders import word_report
 from tests.builders.editions.papers import NAME, list_pages, list_tags
-from tests.builders.journeys.publications import commissioned, publish
+from tests.builders.journeys.publications import FINAL, commissioned, publish
 from tests.installations import Lockgate, fresh_settings
 
 pytestmark = pytest.mark.long
@@ -28,6 +28,7 @@ def publish_report(story: Story) -> tuple[bytes, str]:
     manager.api("POST", f"{path}/publication-plan", json=plan)
     report = word_report.build_report(FAMILY)
     made = manager.api("POST", f"{path}/papers?purpose=review-report&name=r.docx", data=report)
+    manager.api("POST", f"{path}/draft", json={**FINAL, "file": made["id"]})
     place = f"/redaction/api/v1/documents/{made['id']}"
 
     def read():

@@ -62,12 +62,15 @@ class Publishing(Review):
         path = f"/cases/{self.case}/papers?purpose={purpose}&name=Doyle.pdf"
         return self.manager.api("POST", path, data=new_id("text").encode())
 
-    def hand_in(self, purpose: str = REPORT) -> str:
-        """An accepted document."""
+    def hand_in(self, purpose: str = REPORT, stage: str = "final") -> str:
+        """An accepted document. A report is handed in at this stage, if one is given."""
         answer = self.paper(purpose)
         assert answer.status_code < 300, answer.text
         upload = max(self.find(Upload, case=self.case), key=lambda one: one.touched_at)
         self.check(upload.id)
+        if purpose == REPORT and stage:
+            holds = ["improvements", "reasons"]
+            self.adds("draft", {"stage": stage, "holds": holds, "file": upload.document})
         return upload.document
 
     def prove(self, document: str, data: bytes = FIRST, audience="PUBLIC", **told: Any) -> str:

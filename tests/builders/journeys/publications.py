@@ -9,6 +9,8 @@ from services.intake.review.handlers.papers.word_files import Passage, word_file
 from tests.builders.intake.publications import CHECKS
 from tests.builders.journeys.own_documents import approve, page, submit
 
+FINAL = {"stage": "final", "holds": ["improvements", "reasons"]}
+
 
 def commissioned(story: Story, aware: datetime) -> None:
     """The partners sign a decision to commission a review."""
@@ -24,6 +26,7 @@ def proved_for_the_public(story: Story, text: str) -> None:
     manager, path = story.players["manager"], f"/api/v1/cases/{story.case}"
     report = word_file([Passage("Review report", text)])
     made = manager.api("POST", f"{path}/papers?purpose=review-report&name=r.docx", data=report)
+    manager.api("POST", f"{path}/draft", json={**FINAL, "file": made["id"]})
     place = f"/redaction/api/v1/documents/{made['id']}"
 
     def read():

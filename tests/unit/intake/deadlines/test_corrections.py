@@ -219,7 +219,7 @@ def test_the_reviews_tasks_say_what_is_true(review):
     assert read_status(review, "Check progress and quality") == "Completed"
     review.on(2027, 3, 1)
     assert read_status(review, "Check progress and quality") == "Needs attention"
-    review.adds("draft", {"stage": "draft", "file": review.hand_in(REPORT)})
+    review.hand_in(REPORT, "draft")
     assert read_status(review, "Upload a draft") == "In progress"
     review.adds("publication-plan", {"outcome": "not-published"})
     reasons = "Send the reasons for not publishing the report"

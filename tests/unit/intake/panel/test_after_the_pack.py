@@ -170,7 +170,10 @@ def test_each_later_clock_is_started_and_stopped_from_a_page(at):
     at.sends("breach-outcome", reported | {"reference": "IC-1", **boxes("decided_at", at.now)})
     are(C15="stopped")
 
-    edition = at.deciding.approve(at.deciding.own_document(REPORT), "PUBLIC")
+    report = at.deciding.own_document(REPORT)
+    final = {"stage": "final", "holds": ["improvements", "reasons"], "file": report}
+    assert at.browser.api("POST", f"/cases/{at.case}/draft", json=final).status_code == 201
+    edition = at.deciding.approve(report, "PUBLIC")
     planned = boxes("planned_on", at.now.date() + timedelta(days=14))
     at.sends("publication-plan", {"outcome": "report", **planned})
     are(C11="running")

@@ -314,3 +314,13 @@ def test_the_nspcc_gets_the_details_and_the_reviewer_no_reason_for_a_takedown(at
     assert "is not public now" in at.manager.get(f"/cases/{at.case}/publishing").text
     assert "Doyle" not in at.browser(REVIEWER).get(f"/cases/{at.case}/publishing").text
     assert b"Doyle family" not in at.database()
+
+
+@pytest.mark.parametrize("stage", ["draft", ""])
+def test_a_draft_is_neither_copied_nor_published(at, stage):
+    """Nor is a file that nobody called final, even after a final one whose copies went."""
+    at.copied()
+    at.on(2027, 4, 7)
+    at.prove(at.hand_in(stage=stage), b"%PDF DRAFT. Recommendations to follow.")
+    assert "is a draft" in at.refused("publication-copies", BY_EMAIL)
+    assert "is a draft" in at.refused("publication", CHECKS)

@@ -6,13 +6,18 @@ from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.deadlines.clocks import ClockCode
 from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.deadlines.standing import Standing
-from services.intake.domain.publication import PUBLISHED_AS, Publication
+from services.intake.domain.publication import PUBLISHED_AS, Outcome, Publication
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.review.handlers.papers.own_documents import sent_of
 from services.intake.review.handlers.publication.public_reviews import standing
-from services.intake.review.handlers.publication.publishing import COPIES, mailing, planned
+from services.intake.review.handlers.publication.publishing import (
+    COPIES,
+    is_draft,
+    mailing,
+    planned,
+)
 from shared.ports.unit_of_work import UnitOfWorkFactory
 
 
@@ -40,7 +45,7 @@ def _find_missing_fact(at: Recording) -> NewFact | None:
     outcome, times = planned(at), timeline(at.case, at.uow)
     if outcome is None or outcome not in PUBLISHED_AS or not times.awaits_publication():
         return None
-    sent_at = _find_last_copy(PUBLISHED_AS[outcome], at)
+    sent_at = _find_last_copy(outcome, at)
     known = times.fact(FactKind.COPIES_SENT)
     if sent_at is None:
         return NewFact(FactKind.COPIES_OUTDATED, at.desk.clock.now()) if known else None
@@ -48,9 +53,12 @@ def _find_missing_fact(at: Recording) -> NewFact | None:
     return None if same else NewFact(FactKind.COPIES_SENT, sent_at)
 
 
-def _find_last_copy(purpose: str, at: Recording) -> datetime | None:
+def _find_last_copy(outcome: Outcome, at: Recording) -> datetime | None:
     """When the last copy of the accepted version went; None until all have gone."""
-    documents = [one.upload.document for one in sent_of(at.case, purpose, at.uow) if one.stands]
+    versions = sent_of(at.case, PUBLISHED_AS[outcome], at.uow)
+    documents = [version.upload.document for version in versions if version.stands]
+    if not documents or is_draft(outcome, documents[-1], at):
+        return None
     editions = standing(at.uow, document=documents[-1:])
     copies = [one for edition in editions for one in mailing(COPIES, edition.file.id, at)]
     gone = [one.sent_at for one in copies if one.sent_at]

@@ -101,11 +101,22 @@ def candidate(at: Recording) -> Candidate:
     return _newest(outcome, at)
 
 
+def is_draft(outcome: Outcome, document: str, at: Recording) -> bool:
+    """Return whether the document is a report that nobody has handed in as the final one."""
+    if outcome is not Outcome.REPORT:
+        return False
+    return not holding("draft", at.case, at.uow, about=document, outcome="final")
+
+
 def _newest(outcome: Outcome, at: Recording) -> Candidate:
     called = "report" if outcome is Outcome.REPORT else "learning"
     sent = last_good(sent_of(at.case, PUBLISHED_AS[outcome], at.uow))
     if sent is None:
         return Candidate(lacking=f"Upload the {called} first.")
+    if is_draft(outcome, sent.upload.document, at):
+        return Candidate(
+            lacking="The newest version is a draft. The reviewer must upload the final report."
+        )
     files = (one.file for one in standing(at.uow, document=sent.upload.document))
     proved = [one for one in files if not is_paper_picture(one.object)]
     if not proved or sent.stage is not WorkStage.PROVED:
