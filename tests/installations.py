@@ -18,10 +18,11 @@ from urllib.parse import unquote, urlsplit
 
 import requests
 
+from services.commands.accounts.add_administrator import front_desk
 from services.commands.demo.command import answers, players, start, wait_until_up
 from services.commands.demo.free_port import free_port
 from services.commands.demo.stories.client import Player
-from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.people import demo_people, sign_ins
 from services.hosting.identity import issue
 from shared.adapters.blobs.s3 import S3Blobs, S3Place
 from shared.contracts.events import SERVICES
@@ -41,6 +42,17 @@ def fresh_settings(folder: Path) -> Settings:
     address = f"http://127.0.0.1:{free_port()}"
     ner = get_model_settings()["LOCKGATE_NER"] == "true"
     return replace(load_settings(), data_dir=folder, base_url=address, ner=ner)
+
+
+def add_staff(settings: Settings) -> Settings:
+    """Give a site that will be live the story's people, with passwords that it does not know.
+
+    A live site closes its example accounts. Returns settings from which ``players`` reads them.
+    """
+    known = replace(settings, data_dir=settings.data_dir.with_name("staff"))
+    with front_desk(settings) as desk:
+        demo_people(known, desk)
+    return known
 
 
 class OnThisMachine:
@@ -228,13 +240,17 @@ class Apart(OnThisMachine):
         assert answers(self.settings.base_url)
 
     def _add_people(self) -> None:
-        environment = self.environment("intake", "web")
+        """Those of the story. A live site would refuse them, and close their accounts."""
+        environment = self.environment("intake", "web") | {
+            "LOCKGATE_REHEARSAL": "true",
+            "LOCKGATE_PANEL_MAILBOX": "",
+        }
         subprocess.run(
             [sys.executable, "-m", "services.cli", "add-demo-people"],
             check=True, capture_output=True, cwd=PROJECT, env=environment,
         )  # fmt: skip
         known = self.home("intake") / "keys" / "demo-sign-ins.json"
-        shutil.copy(known, self.folder / "keys" / "demo-sign-ins.json")
+        shutil.move(known, self.folder / "keys" / "demo-sign-ins.json")
         assert sign_ins(self.settings)
 
 

@@ -4,9 +4,12 @@ Commands import what they need when they run.
 """
 
 import sys
+from collections.abc import Callable
 from typing import Any
 
 import click
+
+_WAY_IN = "If nobody can sign in, stop Lockgate and run: lockgate add-administrator"
 
 
 @click.command()
@@ -23,7 +26,7 @@ def run(*, no_demo_people: bool, trial_link: bool = False) -> None:
     from urllib.parse import urlsplit
 
     from services.commands.demo.free_port import free_port
-    from services.commands.demo.stories.people import demo_people, sign_in_lines
+    from services.commands.demo.stories.people import demo_people, is_live_site, sign_in_lines
     from services.commands.demo.trial.link import KEY, require_link
     from services.commands.demo.trial.pages import open_trial
     from services.hosting.embedded import serve
@@ -33,6 +36,7 @@ def run(*, no_demo_people: bool, trial_link: bool = False) -> None:
     if not settings.port:  # chosen before the start: the site's address stands in emails
         settings = load_settings(port=free_port())
 
+    adds_demo_people = not (no_demo_people or is_live_site(settings))
     trial, secret = False, secrets.token_urlsafe(24)
     entrance = f"{settings.base_url}/?{KEY}={secret}" if trial_link else settings.base_url
 
@@ -41,8 +45,10 @@ def run(*, no_demo_people: bool, trial_link: bool = False) -> None:
         if urlsplit(settings.base_url).port != settings.port:
             click.echo(f"It listens on {settings.host}:{settings.port}")
         click.echo(f"Data lies in {settings.data_dir.resolve()}\n")
-        if not no_demo_people:
+        if adds_demo_people:
             click.echo(sign_in_lines(settings))
+        elif not no_demo_people:
+            click.echo(f"This site is live, so it has no example accounts. {_WAY_IN}\n")
         if trial:
             click.echo(f"New here? Open {entrance} and try a file, or press 'Load example cases'.")
             click.echo("You pick a person there, and need no password or code.\n")
@@ -53,13 +59,24 @@ def run(*, no_demo_people: bool, trial_link: bool = False) -> None:
         nonlocal trial
         for service in site.services if trial_link else ():
             require_link(service.web, secret)
-        if not no_demo_people:
+        _close_example_accounts(settings, lambda: site.people)
+        if adds_demo_people:
             demo_people(site.settings, site.people)
             trial = open_trial(
                 site, replace(settings, host="127.0.0.1") if trial_link else settings
             )
 
     serve(settings, prepare, ready)
+
+
+def _close_example_accounts(settings: Any, open_front_desk: Callable[[], Any]) -> None:
+    """On a live site, do so before anybody can sign in."""
+    from services.commands.demo.stories import people
+
+    if not (people.is_live_site(settings) and people.has_sign_ins(settings)):
+        return
+    if closed := people.shut_out_demo_people(settings, open_front_desk()):
+        click.echo(f"This site is live, so its {closed} example accounts were closed.")
 
 
 @click.command()
@@ -70,6 +87,8 @@ def serve(service: str) -> None:
     from shared.settings import load_settings
 
     settings = load_settings()
+    if service == "intake":
+        _close_example_accounts(settings, lambda: standalone.open_people(settings))
     standalone.serve(
         service,
         settings,

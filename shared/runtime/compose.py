@@ -42,6 +42,7 @@ from shared.adapters.scanner_clamd import ClamdScanner, clamd_address
 from shared.adapters.scanner_none import NoScanner
 from shared.adapters.spans_otlp import OtlpSpans
 from shared.domain.errors import Conflict, Invalid
+from shared.domain.loopback import is_loopback
 from shared.domain.organisations.bodies import Body
 from shared.files.durable import data_folder, keep_first
 from shared.observe.trace import hand_to
@@ -420,6 +421,25 @@ def open_mailboxes(settings: Settings, clock: Clock) -> Mailboxes:
 def is_rehearsal(settings: Settings) -> bool:
     """Whether something stands in for the Panel: a receiver of our own, or the mail folder."""
     return settings.rehearsal or (bool(settings.panel_mailbox) and _mail_stays(settings))
+
+
+def is_live(settings: Settings, *, apart: bool) -> bool:
+    """Return whether what the site sends can reach the Panel or another national body.
+
+    Apart, only notification knows the Panel, and it has a key file even in a trial. There, a site
+    that is no rehearsal counts as live unless its address is this machine's loopback.
+    """
+    if is_rehearsal(settings):
+        return False
+    others = settings.dfe_mailbox or settings.ofsted_mailbox or settings.nspcc_mailbox
+    if apart:
+        is_served = not is_loopback(urlsplit(settings.base_url).hostname or "")
+        has_real_panel = bool(settings.panel_mailbox) or is_served
+    elif settings.panel_mailbox or settings.panel_key_file:
+        has_real_panel = not uses_built_in_receiver(settings)
+    else:
+        return False  # It starts a receiver of its own, which makes it a rehearsal.
+    return has_real_panel or (bool(others) and not _mail_stays(settings))
 
 
 def uses_built_in_receiver(settings: Settings) -> bool:

@@ -37,7 +37,7 @@ from tests.browser.task_steps import (
 )
 from tests.browser.visitor import PHONE
 from tests.builders.notification.mailbox import ADDRESS, attachments, pages, parsed, to_panel
-from tests.installations import Apart, Lockgate, fresh_settings
+from tests.installations import Apart, Lockgate, add_staff, fresh_settings
 from tests.simulators.smtp import Relay, relay, write_certificate
 
 pytestmark = [pytest.mark.server, pytest.mark.long]
@@ -88,10 +88,13 @@ def days(request, browser, tmp_path: Path, without_ocr) -> Iterator[Days]:
         if request.param == "apart":
             servers = [request.getfixturevalue(name) for name in ("postgres_url", "amqp_url")]
             running: Lockgate | Apart = Apart(tmp_path / "data", *servers, extra)
+            staff = running.settings
         else:
-            running = Lockgate(fresh_settings(tmp_path / "data"), extra)
+            settings = fresh_settings(tmp_path / "data")
+            staff = add_staff(settings)
+            running = Lockgate(settings, extra)
         try:
-            base, known = running.settings.base_url, sign_ins(running.settings)
+            base, known = running.settings.base_url, sign_ins(staff)
             yield Days(Cast(browser, base, known, strict=True), mail, tmp_path)
         finally:
             running.stop()

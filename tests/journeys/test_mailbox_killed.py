@@ -15,7 +15,7 @@ from services.commands.demo.stories.story import Story
 from services.redaction.proof.verify import verify_files
 from tests.builders.notification.mailbox import ADDRESS, attachments, pages, to_panel
 from tests.environment import clear_settings
-from tests.installations import PROJECT, fresh_settings
+from tests.installations import PROJECT, add_staff, fresh_settings
 from tests.simulators.smtp import Relay, relay, write_certificate
 
 pytestmark = pytest.mark.slow
@@ -60,10 +60,11 @@ def test_killed_around_the_sending_nothing_is_lost_and_a_repeat_is_the_same(tmp_
                 [*command, "run"], cwd=PROJECT, env=environment, stdout=subprocess.DEVNULL
             )
 
+        staff = add_staff(settings)
         process = start()
         try:
             wait_until_up(settings, process)
-            story = Story(players(settings), lambda _: None, audiences=("PANEL",))
+            story = Story(players(staff), lambda _: None, audiences=("PANEL",))
             for step in (
                 story.open_case, story.invite, story.fill_register, story.ask_agencies,
                 story.upload, story.pull_back_wrong_file, story.decide_redactions, story.approve,

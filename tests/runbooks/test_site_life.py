@@ -233,9 +233,10 @@ def go_live(machine: Machine, folder: Path, patch: pytest.MonkeyPatch) -> Site:
     story = Story({}, print, audiences=("REVIEWER",))
     site = Site(machine, story, f"/root/new/{archive.name}")
     machine.run("systemctl stop lockgate")
-    site.run_in_shell(".venv/bin/lockgate add-demo-people")
-    machine.run("systemctl start lockgate")
+    # A live site refuses example people, and closes their accounts if it knows their passwords.
+    site.run_in_shell("LOCKGATE_MAIL_URL= .venv/bin/lockgate add-demo-people")
     known = json.loads((machine.root / "var/lib/lockgate/keys/demo-sign-ins.json").read_text())
+    machine.run("rm /var/lib/lockgate/keys/demo-sign-ins.json\nsystemctl start lockgate")
     site.story.players = {
         person.key: Player(BASE, person.email, **known[person.key]) for person in PLAYERS
     }

@@ -48,7 +48,7 @@ def code(email: str) -> None:
 
 @click.command(name="add-demo-people")
 def add_demo_people() -> None:
-    """Add the people of the demo story and print how they sign in; never where records are real."""
+    """Add the people of the demo story and print how they sign in; a live site refuses them."""
     from services.commands.accounts.add_administrator import front_desk
     from services.commands.demo.stories.people import demo_people, sign_in_lines
     from shared.settings import load_settings

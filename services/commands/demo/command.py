@@ -28,7 +28,7 @@ from services.commands.demo.page import PAGE, write_page, write_unfinished_page
 from services.commands.demo.stories import cast
 from services.commands.demo.stories.client import Player, StoryError
 from services.commands.demo.stories.passages import WITH_THE_SCHOOL
-from services.commands.demo.stories.people import PLAYERS, sign_ins
+from services.commands.demo.stories.people import PLAYERS, has_sign_ins, is_live_site, sign_ins
 from services.commands.demo.stories.story import TITLES, Story, Told
 from services.commands.demo.stories.whole_story import STORIES
 from shared.adapters.http_client import open_session
@@ -98,13 +98,15 @@ def _site(url: str, data: Path | None, settings: Settings, say: Told) -> Iterato
     """The running site that was named or is found at the usual place, or one of our own."""
     at_hand = data.resolve() if data else settings.data_dir
     usual = replace(settings, base_url=url.rstrip("/") or settings.base_url, data_dir=at_hand)
-    has_people = usual.under_data("keys", "demo-sign-ins.json").exists()
+    has_people = has_sign_ins(usual) and not is_live_site(usual)
     if has_people and answers(usual.base_url):
         say(f"Playing on the Lockgate that runs at {usual.base_url}")
         yield usual
         return
     if url:
-        raise SystemExit(f"No Lockgate with demo people answers at {url}; give --data as well.")
+        raise SystemExit(
+            f"No practice site with demo people answers at {url}; give --data as well."
+        )
     folder = Path(tempfile.mkdtemp(prefix="lockgate-demo-"))
     own = replace(settings, data_dir=folder, base_url=f"http://127.0.0.1:{free_port()}")
     say(f"Starting a Lockgate of our own in {folder}")

@@ -5,14 +5,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from urllib.parse import urlsplit
 
 from services.commands.doctor import identity_provider, machine, name_model, notify, recovery
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check, tried
 from services.hosting.statements import load_statements
 from shared.domain.errors import Invalid
-from shared.domain.loopback import is_loopback
-from shared.runtime.compose import is_rehearsal
+from shared.runtime.compose import is_live
 from shared.settings import Settings, variable
 
 GROUP = "ready for real records"
@@ -31,7 +29,7 @@ def check_readiness(settings: Settings, service: str, backups: Path | None) -> l
     """The group's checks of the whole installation, or of the settings that ``service`` reads."""
     if not service and settings.vault_url:
         service = "storage"  # the operator of separate services is given storage's settings
-    live = _is_live(settings, apart=bool(service))
+    live = is_live(settings, apart=bool(service))
     by_service = {
         "intake": _check_intake(settings, live=live),
         "redaction": _check_redaction(settings),
@@ -45,21 +43,6 @@ def check_readiness(settings: Settings, service: str, backups: Path | None) -> l
     for name in (service,) if service else by_service:
         found += by_service[name]
     return [replace(one, group=GROUP) for one in found]
-
-
-def _is_live(settings: Settings, *, apart: bool) -> bool:
-    """Whether packs go to a real Panel.
-
-    Apart, only notification knows the Panel, and it has a key file even in a trial. There, a site
-    that is no rehearsal counts as live unless its address is this machine's loopback.
-    """
-    if is_rehearsal(settings):
-        return False
-    if settings.panel_mailbox:
-        return True
-    if apart:
-        return not is_loopback(urlsplit(settings.base_url).hostname or "")
-    return settings.panel_key_file is not None
 
 
 def _check_intake(settings: Settings, *, live: bool) -> Iterator[Check]:

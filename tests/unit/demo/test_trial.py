@@ -9,10 +9,11 @@ from types import SimpleNamespace
 import pytest
 
 from services.commands.demo import extra
-from services.commands.demo.stories.people import PLAYERS, WORK, demo_people
+from services.commands.demo.stories.people import PLAYERS, WORK, demo_people, shut_out_demo_people
 from services.commands.demo.trial.pages import open_trial
 from services.intake.people.handlers import directory
 from services.intake.people.records import Person
+from shared.domain.errors import Conflict
 from shared.settings import Settings, load_settings
 from tests.builders.intake import people as kit
 from tests.builders.intake.people import Browser, Site
@@ -184,3 +185,22 @@ def test_without_the_extra_the_page_says_what_to_install(
     assert "Load example cases" not in page
     assert not settings.under_data("trial-examples").exists()
     assert pick(browser, "auditor").location == "/"
+
+
+def test_example_passwords_end_when_the_site_is_live(site: Site, settings: Settings):
+    """Also at a real address. Somebody who chose her own password keeps her account."""
+    live = replace(
+        settings, panel_mailbox="reviews@panel.example", mail_url="smtps://relay.invalid"
+    )
+    with pytest.raises(Conflict, match="site is live"):
+        demo_people(live, site.desk)
+    with site.desk.uow_factory() as uow:
+        people = {directory.view(one, site.vault).email: one for one in uow.find(Person)}
+        own = site.desk.passwords.hash("a password of her own")
+        uow.save(replace(people["manager@example.org"], password_hash=own))
+        uow.save(replace(people["auditor@example.org"], email_index="of a real address"))
+        uow.commit()
+    assert shut_out_demo_people(live, site.desk) == len(PLAYERS) - 1
+    with site.desk.uow_factory() as uow:
+        able = [person.id for person in uow.find(Person) if person.active or person.password_hash]
+    assert able == [people["manager@example.org"].id]

@@ -1,24 +1,31 @@
 """The people of the story, ready to sign in on a fresh installation.
 
 Their passwords and sign-in secrets are drawn at random for each installation and kept in a file
-that only its owner can read, so that no two installations share a way in.
+that only its owner can read, so that no two installations share a way in. They never work on a
+live site, where what they made up would be emailed to the national bodies.
 """
 
 import json
 import secrets
 import sys
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pyotp
 
+from services.intake.people.domain import OPERATOR, index_form
+from services.intake.people.handlers import directory
+from services.intake.people.handlers.signing_in.sign_in import DIRECTORY, TOTP_PURPOSE
 from services.intake.people.ports import Desk
+from services.intake.people.records import Person
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
 from shared.domain.access.policy import Role
-from shared.domain.errors import Invalid
+from shared.domain.errors import Conflict, Invalid
 from shared.files.durable import keep_first
+from shared.runtime.compose import is_live
 from shared.settings import Settings
 
+_SIGN_INS = "demo-sign-ins.json"
 AGENCIES = (
     SeedAgency("police", "West Riding Constabulary", "police"),
     SeedAgency("hospital", "Calder Vale Hospitals", "health"),
@@ -82,8 +89,65 @@ WORK = {
 """What each does, in the order in which a newcomer meets them."""
 
 
+def is_live_site(settings: Settings) -> bool:
+    """Return whether these are the settings of a site on which example people must not work."""
+    return is_live(settings, apart=bool(settings.vault_url))
+
+
+def has_sign_ins(settings: Settings) -> bool:
+    """Return whether example passwords were drawn for this installation."""
+    return settings.under_data("keys", _SIGN_INS).exists()
+
+
+def shut_out_demo_people(settings: Settings, desk: Desk) -> int:
+    """Close every account that still has its example password, and return how many there were.
+
+    An account that somebody has given a password of her own is hers, and stays open.
+    """
+    known = sign_ins(settings)
+    closed, is_any_kept = 0, False
+    with desk.uow_factory() as uow:
+        people = [person for person in uow.find(Person) if person.password_hash]
+    for person in people:
+        player = _find_player(person, known, desk)
+        if player is None:
+            continue
+        if not desk.passwords.fits(person.password_hash, known[player.key]["password"]):
+            is_any_kept = True
+            continue
+        with desk.uow_factory() as uow:
+            directory.set_active(
+                person.id, active=False, uow=uow, vault=desk.vault, clock=desk.clock, by=OPERATOR
+            )
+            # Otherwise reactivating the account would make the example password work again.
+            shut_out = uow.get(Person, person.id)
+            uow.save(replace(shut_out, password_hash="", totp_on=False, sealed_totp=b""))
+            uow.commit()
+        closed += 1
+    if not is_any_kept:  # Else `lockgate code` may still be how she gets her sign-in code.
+        settings.under_data("keys", _SIGN_INS).unlink()
+    return closed
+
+
+def _find_player(person: Person, known: dict[str, dict[str, str]], desk: Desk) -> Player | None:
+    """Return the example person whose address or sign-in secret an account has.
+
+    Its address may have been changed to a real one. Its password is too slow to try on everybody.
+    """
+    secret = b""
+    if person.sealed_totp:
+        secret = desk.vault.open_value(DIRECTORY, TOTP_PURPOSE, person.sealed_totp)
+    for player in PLAYERS:
+        has_address = person.email_index == desk.key.digest("email", index_form(player.email))
+        if has_address or secret == known[player.key]["totp"].encode():
+            return player
+    return None
+
+
 def demo_people(settings: Settings, desk: Desk) -> None:
-    """Add the people of the story who are not there yet."""
+    """Add the people of the story who are not there yet; raises Conflict ``live-site``."""
+    if is_live_site(settings):
+        raise Conflict("live-site", "This site is live, so it can have no example accounts.")
     secrets_ = sign_ins(settings)
     people = [
         SeedPerson(
@@ -102,7 +166,7 @@ def demo_people(settings: Settings, desk: Desk) -> None:
 
 def sign_ins(settings: Settings) -> dict[str, dict[str, str]]:
     """Everybody's password and sign-in secret, drawn at the first start."""
-    path = settings.under_data("keys", "demo-sign-ins.json")
+    path = settings.under_data("keys", _SIGN_INS)
     if not path.exists():
         drawn = {
             player.key: {"password": secrets.token_urlsafe(12), "totp": pyotp.random_base32()}
