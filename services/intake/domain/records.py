@@ -42,6 +42,7 @@ from services.intake.domain.requests.asking import (
     RequestDetails,
     RequestEmail,
 )
+from services.intake.domain.second_answers import AwaitedAnswer
 from services.intake.domain.text_checks import SecretsNote, TextCheck
 from shared.domain.wrong_child import WrongFile
 from shared.ports.records import Record
@@ -102,6 +103,7 @@ RECORDS: tuple[Record, ...] = (
     Record(ReleaseNote, "release_note", indexed=(("case",),)),
     Record(RequestEmail, "request_email", indexed=(("request",),)),
     Record(DeliveryNote, "delivery_note", indexed=(("case",),)),
+    Record(AwaitedAnswer, "awaited_answer", indexed=(("case",),)),
     Record(Decision, "decision", indexed=(("case",),)),
     Record(DecisionVersion, "decision_version", indexed=(("decision",),)),
     Record(Signature, "signature", indexed=(("decision",), ("case",))),

@@ -35,6 +35,7 @@ from services.intake.review.handlers.overview.board import (
 from services.intake.review.handlers.overview.progress import AGENCY, owed_answers
 from services.intake.review.handlers.panel.panel_cases import panel_cases
 from services.intake.review.handlers.panel.unsent_packs import UnsentPack, find_unsent_packs
+from services.intake.review.handlers.second_answers import list_second_answers
 from services.intake.review.handlers.start.cases import PARTNER_VIEW
 from services.intake.review.handlers.start.partners import speakers
 from services.intake.review.handlers.start.referrals import REFERRAL
@@ -78,6 +79,8 @@ class CaseDuties:
     case: Case | None
     duties: list[Duty]
     clock: ShownClock | None = None
+    heading: str = "A recommendation"
+    """What stands in place of a case's reference."""
 
     @property
     def waits(self) -> bool:
@@ -95,6 +98,7 @@ class CaseDuties:
 def list_duties(cases: CaseList) -> list[CaseDuties]:
     """Everything that waits for the signed-in person, most urgent first."""
     found = [*_list_own_cases(cases), *_list_recommendations(cases)]
+    found = _add_second_answers(found, cases)
     if may(Action.CASE_OPEN):
         found += cases.snapshot.load("unmanaged", lambda: list(_list_unmanaged(cases)))
     if may(Action.REQUEST_SEE, Target(agency=subject().agency)):
@@ -164,6 +168,22 @@ def _list_own_cases(cases: CaseList) -> Iterator[CaseDuties]:
         if first:
             duties = [*first, *(one for one in duties if one.status is not Status.WAITING)]
         yield CaseDuties(row.case, duties, clock)
+
+
+def _add_second_answers(found: list[CaseDuties], cases: CaseList) -> list[CaseDuties]:
+    """Put first the answers for which a colleague waits, also on a case that is over."""
+    own_cases = sorted({held.case for held in subject().memberships})
+    asked = defaultdict[str, list[Duty]](list)
+    for answer in list_second_answers(subject().person, own_cases, cases.uow, cases.desk):
+        asked[answer.case].append(Duty(answer.words, answer.address))
+    rows = [CaseDuties(None, asked[""], heading="Every case")] if "" in asked else []
+    for row in found:
+        if row.case and row.case.id in asked and row.case.state is not CaseState.DESTROYED:
+            others = [duty for duty in row.duties if duty.status is not Status.WAITING]
+            rows.append(replace(row, duties=[*asked[row.case.id], *others]))
+        else:
+            rows.append(row)
+    return rows
 
 
 def _describe_call(call: Call) -> Duty:
@@ -236,6 +256,10 @@ def _list_open_questions(now: CaseNow, at: Recording, roles: set[Role]) -> Itera
 def _list_for_manager(row: BoardRow, now: CaseNow) -> Iterator[Duty]:
     if row.mail_blocked:
         yield Duty("Emails are not being sent: see why", "/deliveries/", Status.URGENT)
+    elif row.failed_deliveries:
+        # No email can tell her of this.
+        address = f"/deliveries/cases/{row.case.id}"
+        yield Duty("An email or notice has not been sent: see why", address, Status.URGENT)
     due = [
         task for task in tasks(now) if task.status is Status.URGENT or task.name == row.next.task
     ]

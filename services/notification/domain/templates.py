@@ -21,6 +21,24 @@ from shared.domain.errors import Invalid
 REQUEST_TEMPLATES = frozenset({"request-issued", "guest-request", "request-chased"})
 """The emails that ask somebody to answer a request."""
 
+ONCE_A_DAY = frozenset(
+    {
+        "deletion-proposed",
+        "destruction-proposed",
+        "earlier-decision-wanted",
+        "export-to-agree",
+        "names-to-agree",
+        "referral-waiting",
+        "terms-to-agree",
+        "words-to-read",
+    }
+)
+"""The emails that ask for an answer which stands on Today. A person gets one a day for a case."""
+_SEE_TODAY = (
+    "\n\nYou get at most one email a day like this for each case. Today lists everything that "
+    "waits for your answer."
+)
+
 _TEMPLATES: dict[str, Words] = {
     **accounts.EMAILS,
     **data_protection.EMAILS,
@@ -56,7 +74,8 @@ def render(
         raise Invalid("template-unknown", "There is no such message.") from error
     shown = {name: _in_words(value) for name, value in dates.items()}
     foot = OWN_LINK_FOOT if own_link else FOOT
-    text = words.body + (NO_PASSWORD if own_link.startswith("/link/") else "") + foot
+    text = words.body + (_SEE_TODAY if template in ONCE_A_DAY else "")
+    text += (NO_PASSWORD if own_link.startswith("/link/") else "") + foot
     try:
         body = Template(text).substitute(link=site.rstrip("/") + (own_link or words.path), **shown)
     except KeyError as error:

@@ -11,9 +11,10 @@ from services.notification.domain.records import (
     DeliveryKind,
     DeliveryState,
 )
-from services.notification.domain.templates import names
+from services.notification.domain.templates import ONCE_A_DAY, names
 from shared.contracts.envelope import Event
 from shared.domain.access.policy import Role
+from shared.domain.calendar import local_date
 from shared.domain.copies.audience import AudienceKind
 from shared.domain.ids import FOLDER_DOCUMENT, FOLDER_UPLOAD
 from shared.ports.clock import Clock
@@ -104,6 +105,8 @@ def on_told_event(event: Event, uow: UnitOfWork, *, clock: Clock) -> None:
     for person in sorted(recipients(event, telling, uow)):
         if telling.gathered and _is_about_to_hear(person, telling, event.case, uow, clock):
             continue
+        if telling.template in ONCE_A_DAY and _was_asked_today(person, event.case, uow, clock):
+            continue
         tell(
             uow,
             cause=event.id,
@@ -141,6 +144,11 @@ def _is_about_to_hear(
         attempts=0,
     )
     return any(one.next_attempt_at <= clock.now() for one in waiting)
+
+
+def _was_asked_today(person: str, case: str, uow: UnitOfWork, clock: Clock) -> bool:
+    asked = uow.find(Delivery, case=case, person=person, template=tuple(ONCE_A_DAY))
+    return any(local_date(email.created_at) == local_date(clock.now()) for email in asked)
 
 
 def recipients(event: Event, telling: Telling, uow: UnitOfWork) -> set[str]:

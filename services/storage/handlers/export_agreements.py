@@ -97,6 +97,13 @@ def propose_export(case: str, recipient: str, actor: str, *, uow: UnitOfWork, lo
     if earlier and earlier.is_open:
         raise Conflict("export-open", "An export is already proposed. Withdraw it first.")
     log.append(uow, _build_entry(case, new_id("exp"), State.PROPOSED, actor, recipient=recipient))
+    _announce(case, actor, uow, log, waits=True)
+
+
+def _announce(case: str, actor: str, uow: UnitOfWork, log: Log, *, waits: bool) -> None:
+    """Tell intake whether a second person is awaited, so that it can ask those who can be it."""
+    body = {"by": [actor], "waits": waits, "until": (log.clock.now() + LIFETIME).isoformat()}
+    uow.emit("export.awaited", case=case, aggregate=f"{case or 'all'}.export", body=body)
 
 
 def confirm_export(case: str, export: str, actor: str, *, uow: UnitOfWork, log: Log) -> None:
@@ -107,12 +114,14 @@ def confirm_export(case: str, export: str, actor: str, *, uow: UnitOfWork, log: 
     if found.state is State.PROPOSED:
         log.append(uow, _build_entry(case, export, State.CONFIRMED, actor))
         uow.emit("export.agreed", case="", aggregate=export, body={"person": found.proposed_by})
+        _announce(case, actor, uow, log, waits=False)
 
 
 def withdraw_export(case: str, export: str, actor: str, *, uow: UnitOfWork, log: Log) -> None:
     """Close an open agreement, even if its export has started."""
     get_open_agreement(case, export, uow=uow, log=log)
     log.append(uow, _build_entry(case, export, State.WITHDRAWN, actor))
+    _announce(case, actor, uow, log, waits=False)
 
 
 def start_export(case: str, export: str, folder: str, *, uow: UnitOfWork, log: Log) -> None:

@@ -236,11 +236,14 @@ def test_the_second_reader_can_take_a_name_off(given):
     del form["choice"][0]
     assert send_list(given, "approver", form, "/agreement").status_code == 303
     assert list_names(given) == {EDITH, HAROLD}
+    assert not given.exchange.said["names.awaited"].body["waits"]
 
 
 def test_nobody_agrees_to_her_own_choice(exchange):
     """The manager cannot, even once she is a second reader too."""
     case = play(Case(exchange), f"{_CONFIRMED}; tick edith")
+    awaited = exchange.said["names.awaited"].body
+    assert (awaited["waits"], list(awaited["by"])) == (True, [case.make_id("manager")])
     form = read_form(open_list(case, "approver").text)
     assert send_list(case, "manager", form, "/agreement").status_code in {403, 404}
     case.announce(

@@ -53,6 +53,8 @@ def test_two_people_agree_on_the_page(place, story):
         assert (wrong.status_code, RECIPIENT[:-1] in wrong.text) == (422, True)
         assert "1ABC" not in send(manager, "propose", recipient="AGE-SECRET-KEY-1ABC").text
         assert send(manager, "propose").status_code == 303
+        site.deliver_events()
+        assert page in partner.get("/today").text
         first = partner.get(page).text.partition('name="export" value="')[2].partition('"')[0]
         assert send(partner, "propose").status_code == 409
         assert send(partner, "withdraw", export=first).status_code == 303
@@ -61,6 +63,8 @@ def test_two_people_agree_on_the_page(place, story):
         assert send(partner, "confirm", export=first).status_code == 409
         assert "lockgate export" not in manager.get(page).text
         assert send(partner, "confirm").status_code == 303
+        site.deliver_events()
+        assert page not in partner.get("/today").text
         assert f"--case {story.reference} --recipient {RECIPIENT}" in manager.get(page).text
 
 

@@ -33,6 +33,12 @@ EMAILS = {
         "somebody's access, withdraw a file, and take a published review down.",
         "/cases",
     ),
+    "export-to-agree": Words(
+        "An export needs a second person",
+        "Somebody has asked to export records from Lockgate. Another manager or partner must "
+        "confirm or withdraw that within 7 days. Sign in, and open the task on Today.",
+        "/today",
+    ),
     "deletion-proposed": Words(
         "Deleting a file needs a second person",
         "Somebody has asked to delete a file that was sent in error. Another manager or partner "

@@ -90,6 +90,12 @@ EMAILS = {
         "and look at the document again.",
         "/redaction/",
     ),
+    "names-to-agree": Words(
+        "Names for a reviewer need a second reader's check",
+        "A manager has chosen names that a reviewer may know. The reviewer cannot read them until "
+        "you agree. Sign in, and open the task on Today.",
+        "/today",
+    ),
     "words-to-read": Words(
         "Some words need a second reader's check",
         "Words in a decision, letter or answer may identify somebody. The text is held back until "

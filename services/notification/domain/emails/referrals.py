@@ -3,6 +3,12 @@
 from services.notification.domain.emails.words import Words
 
 EMAILS = {
+    "referral-waiting": Words(
+        "A referral still has no manager",
+        "Nobody has taken on a case that an agency referred. The Panel may have to be notified "
+        "within 5 working days. Open Today, and read the referral.",
+        "/today",
+    ),
     "case-referred": Words(
         "An agency has referred a case",
         "An agency has referred a case to the partnership. It has no manager yet. Read the "

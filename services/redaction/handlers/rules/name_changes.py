@@ -72,6 +72,14 @@ def note_name_changes(case: str, uow: UnitOfWork) -> None:
     store_names_digest(case, _digest_grounds(case, agreed, uow) if agreed else "", uow)
 
 
+def announce_awaited(case: str, membership: str, uow: UnitOfWork) -> None:
+    """Tell intake whether a reviewer's list waits for a second reader, and who cannot be it."""
+    waiting = uow.find(NameChoice, case=case, membership=membership, agreed_by="")
+    choosers = sorted({choice.chosen_by for choice in waiting})
+    body = {"membership": membership, "by": choosers, "waits": bool(waiting)}
+    uow.emit("names.awaited", case=case, aggregate=f"{membership}.names", body=body)
+
+
 def _end_lapsed(case: str, choices: Sequence[NameChoice], uow: UnitOfWork) -> list[NameChoice]:
     """Return the choices that are still agreed.
 
@@ -79,14 +87,18 @@ def _end_lapsed(case: str, choices: Sequence[NameChoice], uow: UnitOfWork) -> li
     """
     reviewers = list_reviewers(case, uow)
     secrets = list_reviewers_secrets(case, uow)
-    agreed = []
+    agreed, changed = [], set()
     for choice in choices:
         if choice.membership not in reviewers:
             uow.remove(NameChoice, choice.id)
+            changed.add(choice.membership)
         elif choice.agreed_by and not secrets.issubset(choice.known_secrets):
             uow.save(replace(choice, agreed_by="", known_secrets=()))
+            changed.add(choice.membership)
         elif choice.agreed_by:
             agreed.append(choice)
+    for membership in sorted(changed):
+        announce_awaited(case, membership, uow)
     return agreed
 
 

@@ -14,6 +14,7 @@ from services.redaction.handlers.approving.names_and_roles.name_offers import (
 )
 from services.redaction.handlers.rules.case_table.case_terms import load_terms
 from services.redaction.handlers.rules.name_changes import (
+    announce_awaited,
     list_reviewers,
     list_reviewers_secrets,
     note_name_changes,
@@ -142,6 +143,7 @@ def choose_names(
         uow.add(choice)
         _log_change("chosen", names, choice, person, vault)
     note_name_changes(names.case, uow)
+    announce_awaited(names.case, names.membership, uow)
 
 
 def agree_names(
@@ -171,6 +173,7 @@ def agree_names(
             uow.save(replace(choice, agreed_by=person, known_secrets=tuple(sorted(names.secrets))))
             _log_change("agreed", names, choice, person, vault)
     note_name_changes(names.case, uow)
+    announce_awaited(names.case, names.membership, uow)
 
 
 def list_waiting_reviewers(case: str, uow: UnitOfWork) -> set[str]:
