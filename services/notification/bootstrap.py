@@ -137,6 +137,7 @@ def consumers(vault: Vault, clock: Clock) -> dict[str, Consumer]:
         **conversions.list_consumers(vault),
         "emails.chosen": on_emails_chosen,
         "decision.completed": partial(packing.on_decision_completed, vault=vault, clock=clock),
+        "signatures.lapsed": partial(holding.on_signatures_lapsed, vault=vault, clock=clock),
         "pack.drafted": partial(drafts.on_pack_drafted, vault=vault),
         "panel.pack-noted": mailing.on_pack_noted,
         "edition.proved": packing.on_edition_proved,
@@ -218,6 +219,7 @@ def _ticks(
                 units, panel.practice_receipts, rehearsal=rehearsal
             ),
         ),
+        Tick("notification.practice-notices", 60.0, partial(notices.take_back_rehearsed, notifier)),
         Tick("notification.daily-email", 60.0, partial(daily_email.ask_what_waits, units, clock)),
         *conversions.list_timers(units, vault),
     )

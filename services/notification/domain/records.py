@@ -98,7 +98,7 @@ class DeferredWork:
 
 UNLOGGED = "unlogged"
 ALERT_AFTER = 3
-"""Failed attempts, made within a minute, after which people hear that a pack has not left."""
+"""Failed attempts, made within a minute, after which people hear that something has not left."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,10 +129,10 @@ class Delivery:
 
     @property
     def needs_a_person(self) -> bool:
-        """Whether it is parked, waits for the mail account, or is a failing pack or notice."""
+        """Whether it is parked, waits for the mail account, or keeps failing to leave."""
         awaited = self.kind in {DeliveryKind.PANEL_PACK, DeliveryKind.NOTICE}
         # A pack can wait for a search before it is even put together.
-        awaited = awaited or self.reason == "copy-unsearched"
+        awaited = awaited or self.reason == "copy-unsearched" or self.reason.startswith("mail-")
         failing = self.reason in ACCOUNT_FAULTS or (awaited and self.attempts >= ALERT_AFTER)
         return self.state is DeliveryState.PARKED or (
             failing and self.state is DeliveryState.WAITING
@@ -213,7 +213,7 @@ class PackLink:
 
 @dataclass(frozen=True, slots=True)
 class Obstacle:
-    """What no pack may hold. ``id`` is a document's, or that of one version of a signed text.
+    """What no pack may hold. ``id`` is that of a document, a signed text or sealed signatures.
 
     ``reason`` is the code for people; empty for a text that was cleared since. ``sequence`` is that
     of the event: of several answers on a text the last counts.

@@ -18,13 +18,18 @@ from services.notification.domain.records import (
 )
 from services.notification.handlers.mailing import fits, is_final_refusal, refused_as_too_large
 from services.notification.handlers.packing import reference_of
-from services.notification.handlers.sending import call_off, open_contact, report_notice
+from services.notification.handlers.sending import (
+    call_off,
+    open_contact,
+    report_failure,
+    report_notice,
+)
 from services.notification.handlers.telling import people_with, tell_all
 from services.notification.pack.pack_parts import edition_chunks
 from shared.contracts.envelope import Event
 from shared.domain.access.policy import Role
 from shared.domain.errors import LockgateError, Refused, Unavailable
-from shared.domain.organisations.bodies import SITE, Body
+from shared.domain.organisations.bodies import ONLY_PRACTICE, SITE, Body
 from shared.ports.clock import Clock
 from shared.ports.mail import Attachment, Mail, MailSender
 from shared.ports.panel import Mailboxes
@@ -75,6 +80,27 @@ def on_dispatch_closed(event: Event, uow: UnitOfWork) -> None:
         raise Unavailable("notice-not-yet", "This notice is not ready yet. Try again later.")
     if found[0].state in _UNSENT:
         _stop(found[0], event.body["reason"], uow)
+
+
+def take_back_rehearsed(notifier: Notifier) -> None:
+    """On a live site, park every notice that was only rehearsed. A person decides if it goes."""
+    if notifier.rehearses:
+        return
+    clock = notifier.clock
+    with notifier.units() as uow:
+        for notice in uow.find(Notice, rehearsed=True):
+            uow.save(replace(notice, sent=False, rehearsed=False))
+            parked = replace(
+                uow.get(Delivery, notice.id),
+                state=DeliveryState.PARKED,
+                reason=ONLY_PRACTICE,
+                attempts=0,
+                delivered_at=None,
+            )
+            uow.save(parked)
+            report_notice(parked, "stuck", uow, clock, reason=ONLY_PRACTICE)
+            report_failure(parked, uow)
+        uow.commit()
 
 
 def stop_stale(event: Event, uow: UnitOfWork, *, clock: Clock) -> None:

@@ -280,6 +280,12 @@ def _record_failure(
         post.vault.log(LogEntry(entry, "delivery-failed", failed.case, facts))
 
 
+def report_failure(delivery: Delivery, uow: UnitOfWork) -> None:
+    """Tell intake that a delivery needs a person. The case's managers then see it on Today."""
+    body = {"delivery": delivery.id, "reason": delivery.reason, "attempts": delivery.attempts}
+    uow.emit("delivery.failed", case=delivery.case, aggregate=delivery.id, body=body)
+
+
 def _announce(delivery: Delivery, uow: UnitOfWork, post: Post) -> None:
     """Tell the board and the managers of a delivery that needs a person."""
     parked, reason = delivery.state is DeliveryState.PARKED, delivery.reason
@@ -289,12 +295,7 @@ def _announce(delivery: Delivery, uow: UnitOfWork, post: Post) -> None:
         post.vault.log(LogEntry(entry, _PARKED, delivery.case, facts))
     if not delivery.case:
         return  # mail about a person's own account belongs to no case's board
-    uow.emit(
-        "delivery.failed",
-        case=delivery.case,
-        aggregate=delivery.id,
-        body={"delivery": delivery.id, "reason": reason, "attempts": delivery.attempts},
-    )
+    report_failure(delivery, uow)
     if delivery.template == _PARKED or (delivery.kind is DeliveryKind.EMAIL and not parked):
         return  # an email about it would fail in the same way
     template = _PARKED if parked else _DELAYED

@@ -74,6 +74,14 @@ class Posting:
         )  # fmt: skip
         return edition
 
+    def retry(self, delivery: str) -> None:
+        """The manager has a delivery tried again."""
+        token = self.post.client(MANAGER).get_cookie("lockgate-access").value
+        answer = self.post.app.test_client().post(
+            f"/api/v1/deliveries/{delivery}/retry", headers={"Authorization": f"Bearer {token}"}
+        )
+        assert answer.status_code < 300, answer.text
+
     def read_correspondence(self) -> str:
         """Return the case's page Correspondence, as the manager gets it."""
         answer = self.post.client(MANAGER).get(f"/cases/{self.review.case}")

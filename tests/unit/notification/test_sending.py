@@ -161,7 +161,7 @@ def test_a_reminder_leads_each_role_to_its_own_first_page():
 
 
 def test_a_mail_server_that_is_down_is_tried_again_with_growing_pauses_then_parked(room: Room):
-    """After the last step a person is needed; managers and the board hear of it once."""
+    """The board hears after the third attempt and after the last, when managers are emailed."""
     room.member("per-m")
     room.contact("per-1")
     room.hear("request.issued", **REQUEST)
@@ -172,7 +172,7 @@ def test_a_mail_server_that_is_down_is_tried_again_with_growing_pauses_then_park
         room.turn(1)
     [parked] = room.deliveries(template="request-issued")
     assert (parked.state, parked.attempts) == (DeliveryState.PARKED, PARK_AFTER)
-    assert [body["reason"] for body in room.sent("delivery.failed")] == ["mail-unavailable"]
+    assert [body["reason"] for body in room.sent("delivery.failed")] == ["mail-unavailable"] * 2
     assert [one.person for one in room.deliveries(template="delivery-parked")] == ["per-m"]
     assert len(room.vault.logged("delivery-parked")) == 1
 

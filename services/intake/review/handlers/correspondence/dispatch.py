@@ -25,7 +25,16 @@ from services.intake.domain.documents.accepted import (
     EditionNote,
     EditionState,
 )
-from services.intake.handlers.deadlines import REASON, keep_fact, open_case_record, timeline
+from services.intake.domain.publication import Publication
+from services.intake.handlers.deadlines import (
+    REASON,
+    keep_fact,
+    load_facts,
+    open_case_record,
+    refresh,
+    take_back_fact,
+    timeline,
+)
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.log_entries import log_made_again
 from services.intake.review.handlers.holds import require_no_hold
@@ -33,7 +42,7 @@ from services.intake.review.handlers.start.cases import read_cleared_reference
 from shared.contracts.envelope import Event, canonical
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
-from shared.domain.organisations.bodies import SITE, Body
+from shared.domain.organisations.bodies import ONLY_PRACTICE, SITE, Body
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 
@@ -74,10 +83,7 @@ def dispatch(
     """
     uow, desk, to = at.uow, at.desk, list(dict.fromkeys(bodies))
     case = open_case_record(at.case, uow)
-    if not all(stand(editions, at.case, body, uow) for body in to):
-        raise Conflict("edition-not-proved", "Only an approved and checked copy can be sent.")
-    for body in to if editions else ():
-        require_no_hold(at.case, "PUBLIC" if body is Body.NSPCC else "PANEL", uow, editions)
+    _require_may_go(editions, at.case, to, uow)
     given = {name: str(value or "") for name, value in (details or {}).items()}
     subject, text = _written(notice, given, case, at)
     words = canonical({"subject": subject, "text": text, "details": given})
@@ -100,6 +106,15 @@ def dispatch(
     facts = {"actor": at.by, "notice": notice, "about": about, "to": ",".join(to)}
     desk.vault.log(LogEntry(f"{mailing}.written", "notice-written", at.case, facts))
     return made
+
+
+def _require_may_go(
+    editions: Sequence[str], case: str, to: Sequence[Body], uow: UnitOfWork
+) -> None:
+    if not all(stand(editions, case, body, uow) for body in to):
+        raise Conflict("edition-not-proved", "Only an approved and checked copy can be sent.")
+    for body in to if editions else ():
+        require_no_hold(case, "PUBLIC" if body is Body.NSPCC else "PANEL", uow, editions)
 
 
 def _written(notice: str, details: Mapping[str, str], case: Case, at: Recording) -> tuple[str, str]:
@@ -169,42 +184,83 @@ def call_off(about: str, at: Recording) -> None:
     """What is unsent about something is out of date, and never goes."""
     for one in at.uow.find(Dispatch, about=about, state=UNSENT):
         stopped = replace(one, state=DispatchState.STOPPED, reason="out-of-date")
-        _close(stopped, at)
+        _close(stopped, at.by, at.uow, at.desk)
 
 
 def went_another_way(dispatches: Sequence[Dispatch], when: datetime, at: Recording) -> None:
     """A person sent these; Lockgate will not."""
     for one in dispatches:
         gone = replace(one, state=DispatchState.OTHER_WAY, reason="sent-another-way", sent_at=when)
-        _close(gone, at)
+        _close(gone, at.by, at.uow, at.desk)
         _record_fact(gone, at.by, at.uow, at.desk)
 
 
-def _close(closed: Dispatch, at: Recording) -> None:
-    at.uow.save(closed)
+def _close(closed: Dispatch, by: str, uow: UnitOfWork, desk: Desk) -> None:
+    uow.save(closed)
     body = {"dispatch": closed.id, "reason": closed.reason}
-    at.uow.emit("dispatch.closed", case=closed.case, aggregate=closed.id, body=body)
-    facts = {"actor": at.by, **body}
-    log_made_again(closed.id, "notice-closed", closed.case, facts, at.desk.vault)
+    uow.emit("dispatch.closed", case=closed.case, aggregate=closed.id, body=body)
+    facts = {"actor": by, **body}
+    log_made_again(closed.id, "notice-closed", closed.case, facts, desk.vault)
 
 
 def on_dispatch_changed(event: Event, uow: UnitOfWork, desk: Desk) -> None:
     """``dispatch.changed``: the newest report counts, and what has gone stays gone.
 
-    One that left while it was being called off is shown as sent, and records no fact.
+    One that left while it was being called off is shown as sent, and records no fact. One that was
+    only rehearsed has not gone, once the site is live.
     """
     known, state = uow.get(Dispatch, event.body["dispatch"]), DispatchState(event.body["state"])
+    is_news = event.sequence > known.sequence
+    if state is DispatchState.REHEARSED and not is_news:
+        return
+    is_live_now = event.body["reason"] == ONLY_PRACTICE or state is DispatchState.SENT
+    if known.state is DispatchState.REHEARSED and is_live_now and is_news:
+        known = _take_back_rehearsal(known, uow, desk)
     heard = replace(known, hashes=tuple(event.body["hashes"]) or known.hashes)
     left = state in {DispatchState.SENT, DispatchState.REHEARSED}
     if left and not known.gone:
         fact = "" if known.state is DispatchState.STOPPED else known.fact
         when = datetime.fromisoformat(event.body["at"])
         heard = replace(heard, state=state, reason="", sent_at=when, fact=fact)
-    elif known.state in UNSENT and event.sequence > known.sequence:
+        heard = replace(heard, sequence=max(event.sequence, known.sequence))
+    elif known.state in UNSENT and is_news:
         heard = replace(heard, state=state, reason=event.body["reason"], sequence=event.sequence)
     uow.save(heard)
     if heard.gone and not known.gone:
         _record_fact(heard, SERVICE, uow, desk)
+    elif heard.reason == ONLY_PRACTICE and _is_out_of_date(heard, uow):
+        # It counted as gone, so nothing called it off at the time.
+        stopped = replace(uow.get(Dispatch, heard.id), state=DispatchState.STOPPED)
+        _close(replace(stopped, reason="out-of-date"), SERVICE, uow, desk)
+
+
+def _take_back_rehearsal(rehearsed: Dispatch, uow: UnitOfWork, desk: Desk) -> Dispatch:
+    """Return the notice as unsent. The deadline that its mailing had met runs again."""
+    case = uow.get(Case, rehearsed.case)
+    if case.state is not CaseState.DESTROYED:
+        for fact in load_facts(case.id, uow):
+            if fact.evidence == rehearsed.mailing:
+                take_back_fact(fact, "It was only practice.", by=SERVICE, uow=uow, desk=desk)
+        refresh(case.id, "gone-live", uow=uow, desk=desk)
+    return replace(rehearsed, state=DispatchState.STUCK, sent_at=None)
+
+
+def _is_out_of_date(notice: Dispatch, uow: UnitOfWork) -> bool:
+    """Return whether what has happened since a notice was written forbids sending it."""
+    alike = uow.find(Dispatch, case=notice.case, notice=notice.notice, body=notice.body)
+    if any(other.created_at > notice.created_at for other in alike):
+        return True
+    if notice.notice == "published":
+        if not uow.count(Publication, id=notice.case, edition=notice.about, down_at=None):
+            return True
+    elif notice.notice == "taken-down" and uow.count(Publication, id=notice.case, down_at=None):
+        return True
+    try:
+        _require_may_go(notice.editions, notice.case, [notice.body], uow)
+        open_case_record(notice.case, uow)
+    except Conflict:
+        return True
+    return False
 
 
 def _record_fact(last: Dispatch, by: str, uow: UnitOfWork, desk: Desk) -> None:
@@ -220,8 +276,10 @@ def _record_fact(last: Dispatch, by: str, uow: UnitOfWork, desk: Desk) -> None:
     details = words_of([last], desk)[0]["details"]
     reason = detail_in_words("reason", details["reason"]) if details.get("reason") else ""
     forecast = details.get("forecast_on")
+    # A mailing can go twice: in practice, and then for real.
+    before = uow.count(ClockFact, case=last.case, evidence=last.mailing)
     fact = ClockFact(
-        id=f"fact-{last.mailing}",
+        id=f"fact-{last.mailing}.{before + 1}" if before else f"fact-{last.mailing}",
         case=last.case,
         kind=FactKind(last.fact),
         happened_at=max(times),
