@@ -24,7 +24,7 @@ from shared.ports.unit_of_work import UnitOfWork
 _DECIDED = (FactKind.LCSPR_DECIDED, FactKind.LCSPR_DROPPED)
 
 
-def has_left(decision: Decision, uow: UnitOfWork) -> bool:
+def _has_left(decision: Decision, uow: UnitOfWork) -> bool:
     """Return whether a decision's pack was sent to the Panel, in whatever way."""
     if decision.completed_at is None:
         return False
@@ -45,7 +45,7 @@ def list_unsent_decisions(case: str, uow: UnitOfWork) -> list[Decision]:
     """
     unsent = []
     for decision in uow.find(Decision, case=case, order_by="made_at", descending=True):
-        if not has_left(decision, uow):
+        if not _has_left(decision, uow):
             unsent.append(decision)
         if decision.state is DecisionState.COMPLETE:
             break  # Its pack has replaced every earlier one.

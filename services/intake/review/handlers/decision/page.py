@@ -6,7 +6,7 @@ from datetime import date
 
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.deadlines.clocks import ClockView, c5
-from services.intake.domain.deadlines.facts import ClockFact, Timeline
+from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline
 from services.intake.domain.decision.decisions import (
     Appointment,
     CaseSeat,
@@ -16,6 +16,7 @@ from services.intake.domain.decision.decisions import (
     Signature,
     version_id,
 )
+from services.intake.handlers.deadlines import timeline
 from services.intake.handlers.desk import Desk
 from services.intake.review.handlers import seats
 from services.intake.review.handlers.decision.annexes import Annex, annexes_of, current_review
@@ -25,7 +26,6 @@ from services.intake.review.handlers.decision.decisions import (
     current_decision,
     current_version,
 )
-from services.intake.review.handlers.decision.lapsing import has_left
 from services.intake.review.handlers.decision.marks import marks_on
 from shared.contracts.marks import Mark
 from shared.ports.unit_of_work import UnitOfWork
@@ -128,7 +128,17 @@ def shown_decision(
         annexes=tuple(annexes),
         seats=_seats(decision, marks, by, uow, desk),
         my_seat=_free_seat(decision, seats.appointment_of(case, person, uow), uow, desk),
-        left=has_left(decision, uow),
+        left=_is_sent_for_notification(decision, timeline(case, uow)),
+    )
+
+
+def _is_sent_for_notification(decision: Decision, times: Timeline) -> bool:
+    """Return whether the pack was sent for the notification that holds now, and not an earlier."""
+    if decision.completed_at is None:
+        return False
+    facts = (times.last({FactKind.PANEL_SENT}), times.fact(FactKind.PANEL_RECEIVED))
+    return any(
+        one and (decision.receipt or one.recorded_at >= decision.completed_at) for one in facts
     )
 
 
