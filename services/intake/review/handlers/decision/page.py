@@ -14,7 +14,6 @@ from services.intake.domain.decision.decisions import (
     Decision,
     DecisionState,
     Signature,
-    SignatureState,
     version_id,
 )
 from services.intake.handlers.deadlines import timeline
@@ -75,7 +74,7 @@ def _free_seat(
     if decision is None or appointment is None or decision.state is not DecisionState.OPEN:
         return None
     signatures = seats.signatures_on(decision, uow)
-    taken = {one.seat_code for one in signatures if one.state is not SignatureState.BLOCKED}
+    taken = {one.seat_code for one in signatures if one.takes_seat}
     free = (one for one in seats.seats_of(decision.case, uow, desk) if one.value not in taken)
     return next((one for one in free if one.value == appointment.seat_code), None)
 
@@ -129,11 +128,12 @@ def shown_decision(
         annexes=tuple(annexes),
         seats=_seats(decision, marks, by, uow, desk),
         my_seat=_free_seat(decision, seats.appointment_of(case, person, uow), uow, desk),
-        left=_has_left(decision, timeline(case, uow)),
+        left=_is_sent_for_notification(decision, timeline(case, uow)),
     )
 
 
-def _has_left(decision: Decision, times: Timeline) -> bool:
+def _is_sent_for_notification(decision: Decision, times: Timeline) -> bool:
+    """Return whether the pack was sent for the notification that holds now, and not an earlier."""
     if decision.completed_at is None:
         return False
     facts = (times.last({FactKind.PANEL_SENT}), times.fact(FactKind.PANEL_RECEIVED))
