@@ -109,8 +109,11 @@ _event("agencies.listed", "intake", ("redaction.facts",), object=_id())
 # The cases that a national review is about. Their registers apply to it; until this is heard,
 # nothing of it is read or proved.
 _event("case.linked", "intake", ("redaction.facts",), cases=_ids())
-# The sealed object has people and the day of the incident, for the register.
+# The sealed object has people and the day of the incident, or a duplicate's entries, for the
+# register.
 _event("case.details-entered", "intake", ("redaction.facts",), object=_id(), by=_id())
+# Another case was closed as a duplicate of this one, which takes over any legal hold on it.
+_event("duplicate.closed", "intake", ("storage.facts",), duplicate=_id(), by=_id())
 # `people`, and whoever holds one of `roles` on the case, are sent the email that `notice` names.
 _event(
     "case.notice",
@@ -277,7 +280,7 @@ _event(
     reason=_code(),
     person=_id(),
 )
-# An agency's files with these bytes are closed as the wrong child's, or released by the manager.
+# An agency's files with these bytes are held, closed as the wrong child's, or released.
 _event(
     "wrong-file.decided",
     "intake",
@@ -488,6 +491,8 @@ _event(
     sha256=_hash(),
     access=_code(),
 )
+# An officer has held a document that seems to be about the wrong child.
+_event("document.held", "redaction", ("intake.facts",), document=_id(), person=_id())
 # A document cannot be read and is held back.
 _event(
     "document.quarantined",

@@ -65,7 +65,7 @@ def render(
         due = f", due {shown['due_on']}" if dates.get("due_on") else ""
         return f"{words.subject}: {reference}{due}", body
     is_about_due_date = "$due_on" in words.body or template == "delay-notice-due"
-    if reference and is_about_due_date:
+    if reference and (is_about_due_date or template == "request-withdrawn"):
         return f"{words.subject} ({reference})", f"Case reference: {reference}\n\n{body}"
     return words.subject, body
 

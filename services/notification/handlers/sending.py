@@ -54,7 +54,12 @@ _AWAITS_SEARCH = "delivery-awaits-search"
 _NO_EMAIL = "guest-without-email"
 _OF_THE_WAY = ("mail-", "panel-")
 """Reasons that lie with the next hop: each such attempt on a pack is evidence for its clock."""
-_ABOUT_A_REQUEST = REQUEST_TEMPLATES | {"clock-reminder-c6", "fact-check-asked"}
+_ABOUT_A_REQUEST = REQUEST_TEMPLATES | {
+    "clock-reminder-c6",
+    "fact-check-asked",
+    "request-date-changed",
+    "request-withdrawn",
+}
 """These go to people who can open a request, whose page shows the case's reference."""
 _ROLES_THAT_SEE_THE_REFERENCE = (
     Role.MANAGER,

@@ -133,6 +133,8 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "answer.written": ("redaction.work",),
     "case.destroyed": ("intake.facts",),
     "case.details-entered": ("redaction.facts",),
+    "duplicate.closed": ("storage.facts",),
+    "document.held": ("intake.facts",),
     "exact-dates.chosen": ("redaction.facts",),
     "agencies.listed": ("redaction.facts",),
     "case.notice": ("notification.facts",),

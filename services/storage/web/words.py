@@ -108,6 +108,7 @@ KINDS = {
     "recipient-removed": "Recipient removed from documents",
     "work-assigned": "Documents assigned or unassigned",
     "author-list-sent": "Words to change sent to a document's author",
+    "document-held": "Document held, because it may be about the wrong child",
     "reading-requested": "Document to be read again",
     "page-confirmed": "Page with handwriting confirmed by a second reader",
     "child-name-shown": "A relative may read a child's name",

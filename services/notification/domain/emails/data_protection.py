@@ -53,9 +53,9 @@ EMAILS = {
     ),
     "twin-held": Words(
         "A file is held until you close or release it",
-        "A file is the same, or nearly the same, as a file that was withdrawn because it was about "
-        "the wrong child, or as a file inside that one. Nobody can open it until you decide. "
-        "Decide under Data breaches on the case.",
+        "A file may be about the wrong child. An officer has held it, or it is like a file that "
+        "was withdrawn for that reason. Nobody can open it until you decide. Decide today, under "
+        "Data breaches on the case.",
         "/cases",
     ),
     "twin-closed": Words(

@@ -54,8 +54,8 @@ EMAILS = {
     "duplicate-reopened": Words(
         "Check what one of your cases took from a duplicate",
         "A case that was closed as a duplicate of one of yours has been opened again. Your case "
-        "still has a child or a date from it, and its deadlines may be wrong. Open your case, and "
-        "say whether each belongs there.",
+        "still has what it took from it, and its deadlines may be wrong. Open your case, and say "
+        "whether each child or date belongs there. Check its holds and its register too.",
         "/today",
     ),
     "view-wanted": Words(

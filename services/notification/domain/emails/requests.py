@@ -27,6 +27,17 @@ EMAILS = {
         "again before you answer.",
         "/requests",
     ),
+    "request-date-changed": Words(
+        "The date of a request to your agency was changed",
+        "The partnership has changed the date of a request. Please answer by $due_on.",
+        "/requests",
+    ),
+    "request-withdrawn": Words(
+        "A request to your agency was withdrawn",
+        "The partnership has withdrawn a request, so you need not send anything for it. Any files "
+        "that you have already sent are kept.",
+        "/requests",
+    ),
     "request-chased": Words(
         "Your agency's return is still awaited",
         "A safeguarding partnership is still waiting for your records, or for a nil return. Please "
@@ -59,7 +70,8 @@ EMAILS = {
     ),
     "return-complete": Words(
         "An agency has made its return",
-        "An agency has said that it has sent everything for one of your cases.",
+        "An agency has said that it has sent everything for one of your cases, or that it holds "
+        "nothing.",
         "/cases",
     ),
     "return-recorded": Words(
