@@ -31,6 +31,7 @@ from services.storage.handlers.releases.family_holds import (
 from services.storage.handlers.releases.packs import on_pack_readable
 from services.storage.handlers.releases.restore_holds import on_hold_decided
 from services.storage.handlers.retention.deletion import on_deletion_agreed
+from services.storage.handlers.retention.duplicates import on_duplicate_closed
 from services.storage.handlers.retention.publications import on_review_published
 from services.storage.handlers.search_index import Indexer
 from services.storage.maintenance.key_jobs import KeyJobs, nothing_else
@@ -229,6 +230,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         "edition.proved": partial(facts.on_edition_proved, log=log, clock=clock, vault=vault),
         "advocate.admitted": advocate_limits.on_advocate_admitted,
         "request-hold.changed": partial(on_request_hold_changed, log=log),
+        "duplicate.closed": partial(on_duplicate_closed, log=log),
         "deletion.agreed": partial(on_deletion_agreed, log=log),
         "case.opened": facts.on_case_opened,
         "copies.unsearched": on_copies_unsearched,

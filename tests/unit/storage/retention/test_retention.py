@@ -4,6 +4,7 @@ import json
 from dataclasses import replace
 from datetime import date
 from hashlib import sha256
+from types import SimpleNamespace
 
 import pytest
 
@@ -14,6 +15,7 @@ from services.storage.domain.records import (
     Release,
     ReleaseState,
 )
+from services.storage.handlers.retention.duplicates import on_duplicate_closed
 from services.storage.web.retention.desk import RetentionDesk
 from shared.crypto.receipts import verify_receipt
 from shared.domain.access.policy import Role
@@ -474,3 +476,16 @@ def test_the_page_does_not_say_that_the_keys_are_gone_while_a_copy_has_them(site
     finished = manager.get(PAGE).text
     assert "Its keys are gone" in finished
     assert "Tell your system administrator" not in finished
+
+
+@pytest.mark.parametrize("is_held", [True, False])
+def test_a_duplicates_legal_hold_passes_to_the_case_that_continues(full, is_held):
+    """The inquiry wants the records of the incident, whichever case has them."""
+    full.vault.create_case("case-2")
+    full.vault.hold_case("case-2", A, held=is_held, reason="inquiry")
+    event = SimpleNamespace(case="case-1", body={"duplicate": "case-2", "by": B})
+
+    full.vault.turns.write(lambda uow: on_duplicate_closed(event, uow, full.vault.on_log))
+
+    hold = desk_of(full).case("case-1").hold
+    assert (hold and hold.reason) == ("inquiry" if is_held else None)
