@@ -10,6 +10,7 @@ from services.intake.domain.case_records import Values
 from services.intake.domain.deadlines.facts import FactKind
 from services.intake.handlers.case_records import Kind, Recording, check_open
 from services.intake.handlers.deadlines import timeline
+from services.intake.review.handlers.duplicates.protections import COPY, find_missing
 from services.intake.review.handlers.start.case_details import (
     CaseDetails,
     _is_same_child,
@@ -17,6 +18,7 @@ from services.intake.review.handlers.start.case_details import (
     load_case_details,
 )
 from services.intake.review.handlers.start.referrals import DUPLICATE
+from services.intake.review.kinds.handing_over import DUPLICATE_COPY
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,24 +33,26 @@ class _Side:
 
 
 def needs_comparing(kind: Kind, values: Values, sent: Mapping[str, str]) -> bool:
-    """Return whether this form closes a duplicate, and did not come from comparing these cases."""
-    return kind.name == DUPLICATE and sent.get("compared") != values["of"]
+    """Return whether this form chooses the case that continues, and they were not compared yet."""
+    return kind.name in {DUPLICATE, COPY} and sent.get("compared") != values["of"]
 
 
 def render_comparison(kind: Kind, values: Values, at: Recording) -> str:
-    """Return the page. Raises as ``add_record`` would, so that she compares nothing in vain.
+    """Return the page. Raises if a duty would be lost, so that she compares nothing in vain.
 
     ``values`` must have been checked against the form's options, which are the cases that she
     manages.
     """
     check_open(kind, at)
-    if kind.check:
-        kind.check(values, at)
-    closing, continuing = _load_side(at), _load_side(replace(at, case=values["of"]))
+    if DUPLICATE_COPY.check:
+        DUPLICATE_COPY.check(values, at)
+    other = replace(at, case=values["of"])
+    closing, continuing = _load_side(at), _load_side(other)
     return render_template(
         "review/compare_cases.html",
         closing=closing,
         continuing=continuing,
+        missing=find_missing(at, other),
         shares_child=any(
             _is_same_child(child, other)
             for child in closing.details.children

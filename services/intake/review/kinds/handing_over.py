@@ -21,17 +21,20 @@ from services.intake.review.handlers.duplicates.handed_over import (
     HANDED_OVER_ANSWER,
     drop_open_questions,
 )
+from services.intake.review.handlers.duplicates.protections import COPY, copy_missing, find_missing
 from services.intake.review.handlers.duplicates.referrals import (
     DUPLICATE_REFERRAL,
     hand_over_referral,
 )
 from services.intake.review.handlers.duplicates.reopening import REFERRAL_TAKEN_BACK
+from services.intake.review.handlers.start.notification_pack import answers
 from services.intake.review.handlers.start.referrals import (
     DUPLICATE,
     PASSED_ON,
     find_closed_as,
     tell_referrer,
 )
+from services.intake.review.kinds import correspondence, family
 from shared.domain.access.policy import Action, Role
 from shared.domain.calendar import in_words, local_date
 
@@ -101,6 +104,21 @@ def _check_duties(values: Values, at: Recording) -> None:
     else:
         return
     raise WrongFields({"of": wrong})
+
+
+def _check_closing(values: Values, at: Recording) -> None:
+    _check_duties(values, at)
+    if find_missing(at, replace(at, case=values["of"])):
+        wrong = (
+            "The other case does not have all of this one's holds, people and places yet. Compare "
+            "the cases, and copy them. If you have just done that, try again in a moment"
+        )
+        raise WrongFields({"of": wrong})
+
+
+def _copy(_record: CaseRecord, values: Values, at: Recording) -> None:
+    kinds = {kind.name: kind for kind in (*correspondence.KINDS, *family.KINDS)}
+    copy_missing(at, replace(at, case=values["of"], changes=""), kinds)
 
 
 def _advise_keeping(kept: Recording, other: Recording) -> str:
@@ -189,6 +207,9 @@ def _hand_over(record: CaseRecord, values: Values, at: Recording) -> None:
     hand_over_dates(at, continuing)
     hand_over_referral(at, continuing)
     drop_open_questions(at, continuing)
+    # Only storage knows whether the duplicate is under a legal hold.
+    body = {"duplicate": at.case, "by": at.by}
+    at.uow.emit("duplicate.closed", case=continuing.case, aggregate=record.id, body=body)
     _tell_referrer(record, values, at)
 
 
@@ -205,7 +226,25 @@ _closing = partial(
     facts={"": _F.CASE_CLOSED},
     barred=_refuse_closed,
 )
+DUPLICATE_COPY = Kind(
+    COPY,
+    "Copy holds, people and places to the case that continues",
+    "A duplicate closes only when the other case has its holds, and the people and places on its "
+    "register. Entries are copied without their readers. A hold on one relative becomes a hold on "
+    "the whole family. They stay in the other case until its manager removes them.",
+    (_OF,),
+    writes=Action.CASE_MANAGE,
+    reads=Action.CASE_MANAGE,
+    button="Compare the cases",
+    done="The holds, people and places have been copied. You can now close this case.",
+    barred=_refuse_closed,
+    asks=_ask_case,
+    check=_check_duties,
+    then=_copy,
+    leads_to=lambda *_: f"/{DUPLICATE}",
+)
 KINDS = (
+    DUPLICATE_COPY,
     DUPLICATE_REFERRAL,
     REFERRAL_TAKEN_BACK,
     HANDED_OVER,
@@ -214,14 +253,15 @@ KINDS = (
         DUPLICATE,
         "Close the case as a duplicate",
         "The other case takes this one's dates of awareness and notification if they are earlier, "
-        "so its deadlines may come sooner. It also gets this case's referral and children. "
-        "Documents, and other people on this case's register, stay here. A new incident needs a "
-        "case of its own.",
+        "so its deadlines may come sooner. It also gets this case's referral and children, and "
+        "must have its holds and its register. Documents stay here. A new incident needs a case of "
+        "its own.",
         (_OF,),
         button="Compare the children",
         asks=_ask_case,
-        check=_check_duties,
+        check=_check_closing,
         then=_hand_over,
+        offers=lambda at: answers(COPY, at.case, at.uow, at.desk),
     ),
     _closing(
         PASSED_ON,

@@ -2,6 +2,7 @@
 
 import json
 import re
+from collections.abc import Iterable
 from dataclasses import replace
 from itertools import chain, count
 from string import ascii_uppercase
@@ -69,7 +70,7 @@ def merge_registers(kept: Register, offered: Register) -> Register:
     entries = list(kept.entries)
     for new in offered.entries:
         for place, old in enumerate(kept.entries):
-            if _is_same_person(old, new):
+            if is_same_person(old, new):
                 addresses = tuple(dict.fromkeys(old.addresses + new.addresses))
                 # A name that anybody has already stays theirs alone.
                 taken = {name.casefold() for entry in entries for name in entry.names}
@@ -85,11 +86,12 @@ def merge_registers(kept: Register, offered: Register) -> Register:
                 )
                 break
         else:
-            entries.append(replace(new, label=_find_free_label(new.label, entries)))
+            label = find_free_label(new.label, [entry.label for entry in entries])
+            entries.append(replace(new, label=label))
     return replace(kept, entries=tuple(entries), incident=offered.incident or kept.incident)
 
 
-def _is_same_person(old: Entry, new: Entry) -> bool:
+def is_same_person(old: Entry, new: Entry) -> bool:
     """A child may bear a parent's name, and must not become part of what that parent may read."""
     if (old.is_relative and new.is_child) or (old.is_child and new.is_relative):
         return False
@@ -97,8 +99,9 @@ def _is_same_person(old: Entry, new: Entry) -> bool:
     return old.kind is new.kind and bool(named)
 
 
-def _find_free_label(wanted: str, entries: list[Entry]) -> str:
-    taken = {one.label.casefold() for one in entries}
+def find_free_label(wanted: str, used: Iterable[str]) -> str:
+    """Return this label or, if it is used, the next one like it."""
+    taken = {label.casefold() for label in used}
     stem = re.sub(r" (?:[A-Z]|\d+)$", "", wanted)
     endings = chain(ascii_uppercase if wanted[-1].isupper() else "", map(str, count(2)))
     labels = chain([wanted], (f"{stem} {one}" for one in endings))

@@ -17,6 +17,7 @@ from services.intake.handlers.national import linked, reviews_of
 from services.intake.handlers.requests.chronologies import waiting_for_confirmation
 from services.intake.handlers.requests.recipients import find_untold
 from services.intake.pages.review.overview.task_list import address_of, summarise_stage, task_lists
+from services.intake.review.handlers.duplicates.protections import find_continuing_case
 from services.intake.review.handlers.duplicates.referrals import DUPLICATE_REFERRAL
 from services.intake.review.handlers.holds import _is_confirmation_awaited
 from services.intake.review.handlers.overview.board import BoardRow
@@ -86,6 +87,7 @@ def _render_tasks(cases: CaseList, case: str) -> str:
             "has_duplicate_referrals": uow.count(
                 CaseRecord, case=case, record_kind=DUPLICATE_REFERRAL.name
             ),
+            "duplicate_of": find_continuing_case(case, uow, at.desk),
             "not_on_register": list_not_on_register(at) if at.manages else [],
             "slips": list_slips([case], uow, at.desk.vault) if at.manages else [],
             "untold": at.manages and find_untold(uow.find(AgencyRequest, case=case), uow),
@@ -100,6 +102,7 @@ def _render_tasks(cases: CaseList, case: str) -> str:
         **_load_heading(cases, row),
         **links,
         is_closed=row.now is None or row.now.times.fact(FactKind.CASE_CLOSED),
+        sees_case=lambda other: may(Action.CASE_SEE, Target(case=other)),
         confirms=may(Action.DECISION_SIGN, Target(case=case)),
         held=find_held_texts(at),
         lists=task_lists(found, case),

@@ -8,7 +8,9 @@ from string import ascii_uppercase
 
 from services.intake.domain.case_records import Field, Values
 from services.intake.handlers.case_records import Kind, Recording, add_record, holding, values_of
-from services.intake.handlers.doubted_children import COPIED_REFERRAL
+from services.intake.handlers.desk import service_actor
+from services.intake.handlers.doubted_children import COPIED_REFERRAL, list_doubted_labels
+from services.intake.handlers.register_people import people_of
 from services.intake.review.handlers.start.case_details import (
     PersonDetails,
     _is_same_child,
@@ -16,15 +18,14 @@ from services.intake.review.handlers.start.case_details import (
     load_case_details,
 )
 from services.intake.review.handlers.start.referrals import REFERRAL
-from services.intake.review.handlers.start.register_offer import _build_entry, _send_register
+from services.intake.review.handlers.start.register_offer import _build_entry, send_register
 from shared.domain.access.policy import Action
 
 DUPLICATE_REFERRAL = Kind(
     COPIED_REFERRAL,
     "Referrals and children from duplicate cases",
     "These came from cases that were closed as duplicates of this one. A child who was not on "
-    "this case has been added to the register. Add the child to the notification too, and add "
-    "any other new person to the register yourself.",
+    "this case has been added to the register. Add the child to the notification too.",
     (
         Field("duplicate", "The case that was closed"),
         *(replace(field, missing="") for field in REFERRAL.fields),
@@ -45,6 +46,7 @@ def hand_over_referral(duplicate: Recording, continuing: Recording) -> None:
         for child in children
         if child.name and not any(_is_same_child(child, other) for other in known)
     ]
+    children += _list_registered_children(duplicate, children)
     for about, values in _list_entries(duplicate, children).items():
         _add_entry(about, values, continuing)
     # The register gives each of them the next free label.
@@ -52,7 +54,23 @@ def hand_over_referral(duplicate: Recording, continuing: Recording) -> None:
         _build_entry(f"Child {_letter(len(known) + place)}", "child", child)
         for place, child in enumerate(new_children)
     ]
-    _send_register(entries, None, continuing)
+    send_register(entries, None, continuing)
+
+
+def _list_registered_children(
+    duplicate: Recording, named: tuple[PersonDetails, ...]
+) -> tuple[PersonDetails, ...]:
+    """Return the children whom only the register has. Reopening must ask about them too."""
+    case, uow, desk = duplicate.case, duplicate.uow, duplicate.desk
+    doubted = list_doubted_labels(case, uow, desk)
+    children = []
+    for person in people_of(case, service_actor("list-people"), uow=uow, desk=desk):
+        if person.role != "child" or not person.names or person.label in doubted:
+            continue
+        child = PersonDetails(person.names[0], person.born)
+        if not any(_is_same_child(child, other) for other in named):
+            children.append(child)
+    return tuple(children)
 
 
 def describe_hand_over(reference: str) -> str:

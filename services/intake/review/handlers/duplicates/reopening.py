@@ -14,6 +14,7 @@ from services.intake.notices import send_notice
 from services.intake.people.handlers import directory
 from services.intake.people.records import CaseMembership
 from services.intake.review.handlers.duplicates.handed_over import ask_about_child, ask_about_date
+from services.intake.review.handlers.duplicates.protections import COPY
 from services.intake.review.handlers.duplicates.referrals import (
     DUPLICATE_REFERRAL,
     describe_hand_over,
@@ -35,7 +36,8 @@ REFERRAL_TAKEN_BACK = Kind(
     "A duplicate was opened again, so Lockgate removed its referral from the other case. These "
     "people could read it there, and could download it with that case's record. If any of them "
     "should not have, record a data breach. A child or a date that was handed over stays in the "
-    "other case until its manager has answered for it.",
+    "other case until its manager has answered for it. Holds and register entries that were "
+    "copied stay there until she removes them.",
     (
         Field("duplicate", "The referral of"),
         Field("holder", "Was copied to"),
@@ -135,7 +137,7 @@ def _remove_copies(
                 ask_about_child(child, duplicate, holder)
     for fact in dates:
         ask_about_date(fact, duplicate, holder)
-    if children or dates:
+    if children or dates or holding(COPY, duplicate.case, duplicate.uow):
         send_notice(
             "duplicate-reopened", holder.case, copies[0].id, holder.uow, roles=[Role.MANAGER]
         )

@@ -19,7 +19,7 @@ from services.intake.review.handlers.start.register_offer import (
     RegisterOffer,
     _build_entry,
     _build_offer,
-    _send_register,
+    send_register,
 )
 from shared.sealed.sealed_text import ignore_destroyed_key
 
@@ -45,7 +45,7 @@ def send_entered_people(record: CaseRecord, at: Recording) -> None:
             entry["names"] = list(dict.fromkeys((child_before.name, person.name)))
         entries.append(entry)
     has_new_day = offer.incident_on != before.incident_on
-    _send_register(entries, offer.incident_on if has_new_day else None, at)
+    send_register(entries, offer.incident_on if has_new_day else None, at)
 
 
 def list_not_on_register(at: Recording) -> list[str]:

@@ -107,11 +107,16 @@ def send_to_register(chosen: Collection[str], at: Recording) -> bool:
     """Seal the chosen options as a register, for redaction to merge; False if there are none."""
     offer = build_register_offer(at)
     entries = [_build_entry(key, *one) for key, one in offer.people.items() if key in chosen]
-    return _send_register(entries, offer.incident_on if _INCIDENT in chosen else None, at)
+    return send_register(entries, offer.incident_on if _INCIDENT in chosen else None, at)
 
 
-def _send_register(entries: list[dict[str, Any]], incident_on: date | None, at: Recording) -> bool:
+def send_register(
+    entries: list[dict[str, Any]], incident_on: date | None, at: Recording, *, duplicate: str = ""
+) -> bool:
+    """Send redaction these entries; False if there is nothing. ``duplicate`` is their own case."""
     register: dict[str, Any] = {"entries": entries}
+    if duplicate:
+        register["case"] = duplicate
     if incident_on:
         register[_INCIDENT] = incident_on.isoformat()
     elif not entries:

@@ -21,6 +21,7 @@ from services.redaction.domain.register.entries import (
 )
 from services.redaction.domain.register.linked import LinkedRegister, copies
 from services.redaction.domain.register_changes.additions import only_adds_people
+from services.redaction.domain.register_changes.duplicates import copy_entries
 from services.redaction.domain.register_changes.former_entries import list_moved_labels
 from services.redaction.domain.register_changes.merge import merge_registers
 from services.redaction.handlers.documents import labels
@@ -67,6 +68,7 @@ from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
+from shared.web.access.projection import MembershipFact
 
 MOST_LISTED = 300
 """As many labels as fit into an event."""
@@ -140,6 +142,7 @@ def on_details_entered(
 ) -> None:
     """Add the people and the day that a manager chose from the referral or the notification.
 
+    Details that name a case are the entries of that duplicate.
     With ``units``, the case's copies are read before ``uow`` takes the write lock.
     """
     case, sealed, person = event.case, event.body["object"], event.body["by"]
@@ -147,19 +150,24 @@ def on_details_entered(
     with ignore_destroyed_key():
         details = vault.read(sealed, ObjectContext(case, sealed, 1, "register"), actor)
 
-        def add_details(record: CaseRegister) -> str | None:
+        offered = load_register(details)
+
+        def add_details(record: CaseRegister, reader: UnitOfWork) -> str | None:
             before = own_part(record, open_register(record, vault, actor).register)
-            after = merge_registers(before, load_register(details))
+            if offered.case:
+                after = copy_entries(before, offered, _list_reader_labels(case, before, reader))
+            else:
+                after = merge_registers(before, offered)
             return None if after == before else dump_register(after)
 
         def plan(reader: UnitOfWork) -> Iterator[_NewVersion]:
             record = reader.get(CaseRegister, case)
-            if text := add_details(record):
+            if text := add_details(record, reader):
                 yield from _plan_change(case, text, record.version, actor, reader, vault)
 
         ahead = _read_ahead(case, plan, units, vault) if units else None
         record = _started(case, event.occurred_at, uow, vault)
-        if text := add_details(record):
+        if text := add_details(record, uow):
             save_register(
                 case,
                 text,
@@ -170,6 +178,14 @@ def on_details_entered(
                 clock=clock,
                 ahead=ahead,
             )
+
+
+def _list_reader_labels(case: str, register: Register, uow: UnitOfWork) -> set[str]:
+    """Return the labels under which relatives read, or did. They need not be on the register."""
+    members = uow.find(MembershipFact, case=case)
+    audiences = {*register.relatives, *(member.audience for member in members)}
+    audiences.update(map(str, list_readers(case, uow)))
+    return {audience.partition(":")[2] for audience in audiences}
 
 
 def _started(case: str, at: datetime, uow: UnitOfWork, vault: Vault) -> CaseRegister:
