@@ -49,3 +49,27 @@ def test_the_manager_decides_about_another_scan(twins, decision, said):
     assert said in twins.read_request("hospital")
     page = twins.read_page("officer", f"/redaction/documents/{scan}")
     assert ("chickenpox" in page) == (decision == "released")
+
+
+def test_an_officer_holds_a_file_until_the_manager_decides(twins):
+    """Also a second time, after the manager has released it."""
+    document = twins.send("school", "note.txt", b"Another pupil had chickenpox.")
+    twins.share(document)
+    officer, page = twins.case.officer, f"/redaction/documents/{document}"
+    assert "reviewer copy" in twins.find_ways("chickenpox", document)
+    assert f"{page}/hold" in officer.get(page).text
+    assert "close at once" in twins.read_page("officer", f"{page}/hold")
+
+    officer.call("POST", f"{page}/hold", form={})
+    assert not twins.find_ways("chickenpox", document)
+    approvals = f"/redaction/api/v1/documents/{document}/approvals"
+    assert (
+        twins.case.approver.open("POST", approvals, json={"audiences": ["REVIEWER"]}).status_code
+        == 409
+    )
+
+    twins.decide("released")
+    assert "chickenpox" in twins.read_page("officer", page)
+    officer.call("POST", f"/redaction/api/v1/documents/{document}/hold")
+    twins.decide("closed")
+    assert "Withdrawn: nobody can open it" in twins.read_request("school")

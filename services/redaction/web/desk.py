@@ -59,6 +59,7 @@ from services.redaction.handlers.reading import reading_requests
 from services.redaction.handlers.reading.open_files import OpenFiles
 from services.redaction.handlers.reading.register import registers
 from services.redaction.handlers.reading.repeats import carrying_over
+from services.redaction.handlers.reading.twins import hold_document
 from services.redaction.handlers.rules.catching_up import catch_up
 from services.redaction.handlers.rules.withholding.case_secrets import get_version
 from services.redaction.readers.host.client import RenderedPage, read_document, render_pages
@@ -428,6 +429,13 @@ class Desk:
         reading_requests.request_reading(
             document, person=identity().actor, units=self.units, vault=self.vault
         )
+
+    def hold(self, document: str) -> None:
+        """Hold a document that seems to be about the wrong child, until the manager decides."""
+        with self._change() as uow:
+            hold_document(
+                document, person=identity().actor, now=self.clock.now(), uow=uow, vault=self.vault
+            )
 
     # --- approving ----------------------------------------------------------------------------
     def submit(self, document: str) -> None:

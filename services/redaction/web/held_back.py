@@ -6,8 +6,8 @@ from shared.domain.wrong_child import TWIN_REASONS, FileAccess
 _FOR_TWINS = {
     TWIN_REASONS[FileAccess.CLOSED]: "It is about the wrong child, and is closed to everybody.",
     TWIN_REASONS[FileAccess.HELD]: (
-        "The same file or one very like it, sent on its own or inside another file, was taken back "
-        "because it is about the wrong child. "
+        "An officer thinks that it is about the wrong child, or a file like it was withdrawn for "
+        "that reason. "
         "The case's manager will close or release it."
     ),
 }

@@ -1,4 +1,4 @@
-"""The manager's decision on a file that is held because it is the twin of a wrong child's."""
+"""The manager's decision on a file that is held because it may be about the wrong child."""
 
 from dataclasses import dataclass, replace
 
@@ -76,9 +76,9 @@ def _apply(record: CaseRecord, _values: Values, recording: Recording) -> None:
 HELD_FILE = Kind(
     "held-file",
     "Close or release a held file",
-    "A held file is the same, or nearly the same, as a file that was withdrawn because it was "
-    "about the wrong child, or as a file inside that one. Nobody can open it until you decide. Ask "
-    "its agency whether it belongs here.",
+    "A file is held if an officer thinks that it is about the wrong child. So is one that is the "
+    "same, or nearly the same, as a file that was withdrawn for that reason, or as a file inside "
+    "that one. Nobody can open it until you decide. Ask its agency whether it belongs here.",
     (
         Field("file", "Which file?", FieldType.CHOICE, "Choose the file"),
         Field(

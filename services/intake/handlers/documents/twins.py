@@ -77,7 +77,7 @@ def mark_withdrawn(
 
 
 def decide_access(decided: WrongFile, by: str, uow: UnitOfWork, desk: Desk) -> list[Document]:
-    """Close or release an agency's files with these bytes. Return the documents withdrawn."""
+    """Hold, close or release an agency's files with these bytes. Return those withdrawn."""
     if uow.count(WrongFile, id=decided.id):
         uow.save(decided)
     else:
@@ -120,6 +120,19 @@ def _ask_manager(case: str, sha256: str, agency: str, uow: UnitOfWork) -> None:
     if not uow.count(WrongFile, id=key):
         uow.add(WrongFile(key, case, sha256, agency, FileAccess.HELD))
         send_notice("twin-held", case, key, uow, roles=[Role.MANAGER])
+
+
+def on_document_held(event: Event, uow: UnitOfWork, desk: Desk) -> None:
+    """``document.held``: have the manager decide, also if she has released these bytes before."""
+    held = replace(
+        describe_closing(uow.get(Document, event.body["document"])), access=FileAccess.HELD
+    )
+    known = uow.find(WrongFile, id=held.id)
+    if known and known[0].access is not FileAccess.OPEN:
+        return
+    # Redaction is told too, in case a release was on its way there and has lifted the hold.
+    decide_access(held, event.body["person"], uow, desk)
+    send_notice("twin-held", held.case, held.id, uow, roles=[Role.MANAGER])
 
 
 def report_breach(document: Document, by: str, uow: UnitOfWork, desk: Desk) -> None:

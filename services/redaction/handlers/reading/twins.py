@@ -7,7 +7,8 @@ A twin is held back as an unreadable file is, which keeps it out of every list, 
 marks and answers stay stored. Storage is told, and then refuses to open it for any person. Its name
 is left out of the copies of the email that has it attached.
 
-Another scan of a wrong child's file has other bytes. It is only ever held, for the manager.
+Another scan of a wrong child's file has other bytes. It is only ever held, for the manager. So is
+a document of which an officer thinks that it is about the wrong child.
 """
 
 from collections.abc import Sequence
@@ -19,6 +20,7 @@ from typing import NamedTuple
 from services.redaction.domain.closed_items import ClosedItem, WrongFileFact
 from services.redaction.domain.copies.approved import ApprovedCopy, CopyContents
 from services.redaction.domain.marks.workbench_records import PageCopy
+from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading.parts import is_telling_name
 from services.redaction.domain.records import (
@@ -55,7 +57,9 @@ from services.redaction.handlers.rules.reconciling import (
     reconcile_change,
 )
 from shared.contracts.envelope import Event
+from shared.domain.errors import Conflict
 from shared.domain.file_types.filetypes import PICTURES
+from shared.domain.ids import new_id
 from shared.domain.wrong_child import (
     NO_AGENCY,
     TWIN_REASONS,
@@ -65,7 +69,7 @@ from shared.domain.wrong_child import (
     rank_access,
 )
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import WRONG_CHILD, Vault
+from shared.ports.vault import WRONG_CHILD, LogEntry, Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
 
 
@@ -83,15 +87,43 @@ _EMAILS = frozenset({"eml", "msg"})
 
 def on_wrong_file_decided(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
     """``wrong-file.decided``: keep the decision, and apply it to every file of the case."""
-    sha256, agency = event.body["sha256"], event.body["agency"]
-    key = name_wrong_file(event.case, sha256, agency)
-    fact = WrongFileFact(key, event.case, sha256, agency, FileAccess(event.body["access"]))
-    known = uow.find(WrongFileFact, id=key)
+    body = event.body
+    _keep_decision(event.case, body["sha256"], body["agency"], FileAccess(body["access"]), uow)
+    _settle_case(event.case, event.occurred_at, uow, vault)
+
+
+def can_hold(review: Review) -> bool:
+    """Return whether an officer can hold a document. The manager decides by asking its agency."""
+    return review.agency != PARTNERSHIP and bool(review.version)
+
+
+def hold_document(
+    document: str, *, person: str, now: datetime, uow: UnitOfWork, vault: Vault
+) -> None:
+    """Hold a document with all that is in it, also one that the manager has released before.
+
+    Its copies close in this transaction. Raises Conflict ``review-not-open``.
+    """
+    review = uow.get(Review, document)
+    if not can_hold(review):
+        raise Conflict("review-not-open", "Only an agency's document can be held.")
+    facts = {"actor": person, "document": document}
+    vault.log(LogEntry(new_id("log"), "document-held", review.case, facts))
+    body = {"document": document, "person": person}
+    uow.emit("document.held", case=review.case, aggregate=document, body=body)
+    _keep_decision(review.case, review.sha256, review.agency, FileAccess.HELD, uow)
+    _settle_case(review.case, now, uow, vault)
+
+
+def _keep_decision(
+    case: str, sha256: str, agency: str, access: FileAccess, uow: UnitOfWork
+) -> None:
+    fact = WrongFileFact(name_wrong_file(case, sha256, agency), case, sha256, agency, access)
+    known = uow.find(WrongFileFact, id=fact.id)
     if not known:
         uow.add(fact)
     elif known[0].access is not FileAccess.CLOSED:  # A release that is heard late opens nothing.
         uow.save(fact)
-    _settle_case(event, uow, vault)
 
 
 def on_document_withdrawn(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
@@ -111,7 +143,7 @@ def on_document_withdrawn(event: Event, uow: UnitOfWork, *, vault: Vault) -> Non
     else:
         hold_files_inside(review, current_items(review, uow), event, uow, vault)
         if hold_other_scans([review], uow.find(Review, case=event.case), uow, vault):
-            _settle_case(event, uow, vault)
+            _settle_case(event.case, event.occurred_at, uow, vault)
 
 
 def must_be_unpacked(review: Review, uow: UnitOfWork) -> bool:
@@ -136,7 +168,7 @@ def hold_files_inside(
     for sha256 in sorted(hashes):
         _hold(event.case, sha256, uow)
     if hashes:
-        _settle_case(event, uow, vault)
+        _settle_case(event.case, event.occurred_at, uow, vault)
 
 
 def hold_other_scans(
@@ -192,12 +224,12 @@ def _list_files_inside(items: Sequence[Item]) -> list[Item]:
     return inside
 
 
-def _settle_case(event: Event, uow: UnitOfWork, vault: Vault) -> None:
-    documents = [document for (document,) in uow.tally(Review, ("id",), case=event.case)]
-    changed = settle_twins(event.case, sorted(documents), event.occurred_at, uow, vault)
+def _settle_case(case: str, now: datetime, uow: UnitOfWork, vault: Vault) -> None:
+    documents = [document for (document,) in uow.tally(Review, ("id",), case=case)]
+    changed = settle_twins(case, sorted(documents), now, uow, vault)
     if changed:
-        compare_copies(event.case, changed, uow)
-        ask_worker(event.case, changed, uow)
+        compare_copies(case, changed, uow)
+        ask_worker(case, changed, uow)
 
 
 def settle_twins(

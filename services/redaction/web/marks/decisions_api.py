@@ -128,6 +128,13 @@ def add(api: Any, desk: Desk) -> None:
         """Have scanned pages read by today's reader. The document's copies are withdrawn."""
         desk.read_again(document)
 
+    @api.post("/documents/<document>/hold")
+    @guarded(Action.REDACTION_DECIDE, desk.find_target)
+    @api.response(204)
+    def hold_document(document: str) -> None:
+        """Hold a document that seems to be about the wrong child. Its copies close."""
+        desk.hold(document)
+
     @api.post("/documents/<document>/spots")
     @guarded(Action.REDACTION_DECIDE, desk.find_target)
     @api.arguments(DecideSpotsSchema)

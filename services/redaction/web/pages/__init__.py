@@ -17,7 +17,7 @@ from services.redaction.web.pages import keys
 from services.redaction.web.papers import listing as papers
 from services.redaction.web.papers import wording
 from services.redaction.web.passages import checking, choosing, unasked_copies
-from services.redaction.web.reading import read_again
+from services.redaction.web.reading import hold, read_again
 from services.redaction.web.recipients import read, reviewer_names
 from services.redaction.web.register import page as register
 from services.redaction.web.second_reading import read_copies, release
@@ -49,6 +49,7 @@ def blueprint(
     case_passages.add(pages, desk)
     who.add(pages, desk)
     read_again.add(pages, desk)
+    hold.add(pages, desk)
     schedule.add(pages, desk)
     reviewer_names.add(pages, desk, others)
     return pages

@@ -133,5 +133,5 @@ def test_a_destroyed_case_lists_its_documents_and_offers_no_work(site: Site):
     page = site.browser(MANAGER).get(BOARD).partition("<main")[2]
     for words in ("H-01 Health return", "For: Aunt Z", "Joseph Marsh"):
         assert words in page
-    for words in ("<form", "Ask agencies for records", "Give more time"):
+    for words in ("<form", "Ask agencies for records", "Change the date"):
         assert words not in page
