@@ -16,7 +16,7 @@ from services.intake.handlers import case_records, deadlines
 from services.intake.handlers.desk import Desk, Partnership, Viewers
 from services.intake.handlers.documents import checking, uploads, wrong_files
 from services.intake.handlers.documents.checking import Checkers, Inspection
-from services.intake.handlers.documents.twins import on_file_access_changed
+from services.intake.handlers.documents.twins import on_document_held, on_file_access_changed
 from services.intake.handlers.doubted_children import follow_handed_children, list_offered_labels
 from services.intake.handlers.requests.chronologies import on_chronology_read
 from services.intake.handlers.requests.recipients import on_request_emailed
@@ -31,6 +31,7 @@ from services.intake.review.handlers import checked_texts, projections
 from services.intake.review.handlers.correspondence.dispatch import on_dispatch_changed
 from services.intake.review.handlers.decision import marks
 from services.intake.review.handlers.decision.completing import settle_differences
+from services.intake.review.handlers.duplicates.protections import copy_late_entries
 from services.intake.review.handlers.information_requests.on_record import on_schedule_prepared
 from services.intake.review.handlers.information_requests.requesters import announce_after_move
 from services.intake.review.handlers.learning.owners import remind_owners
@@ -196,6 +197,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
             checked_texts.on_people_listed(event, uow)
         if uow.count(Case, id=event.case, state=CaseState.OPEN):
             settle_differences(event.case, uow, desk)
+            copy_late_entries(event.case, uow, desk)
 
     def note_release_opened(event: Event, uow: UnitOfWork) -> None:
         was_open_before = uow.count(ReleaseNote, id=event.body["release"]) > 0
@@ -227,6 +229,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "keyring.away": projections.tell_administrators,
         "conversion.failed": projections.tell_of_failed_conversion,
         "file.access-changed": partial(on_file_access_changed, desk=desk),
+        "document.held": partial(on_document_held, desk=desk),
         "deletion.stopped": wrong_files.on_deletion_stopped,
         "document.deleted": partial(wrong_files.on_document_deleted, desk=desk),
         "document.proposed": projections.document_proposed,

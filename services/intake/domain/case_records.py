@@ -56,6 +56,8 @@ class Field:
     """Whether a correction's form leaves it empty, because it is about that correction."""
     time_optional: bool = False
     """Whether the day of an instant is enough. It is then kept as the start of that day."""
+    is_implied: bool = False
+    """Whether a form does not ask it, but sends its only option."""
 
     def words(self, value: str) -> str:
         """An option as people read it."""

@@ -389,10 +389,12 @@ def _review(now: CaseNow) -> Iterator[Task]:
         yield Task("safety", Status.INCOMPLETE, f"{_count(len(now.safety_due), 'action')} not done")
     else:
         yield _lacked(now, "safety", "Record what is done for immediate safety", past=past)
+    # A case that ended before any decision, such as a duplicate, has had no rapid review.
+    is_in_decision = past and not (state is None and now.clock(ClockCode.C5).needless)
     yield _first(
         "review",
         Place.DECISION,
-        (now.review is WorkStage.PROVED or (past and now.review is None), Status.DONE, ""),
+        (now.review is WorkStage.PROVED or (is_in_decision and not now.review), Status.DONE, ""),
         (sent, Status.OPTIONAL, ""),
         (now.review, Status.WAITING, _CHECKED),
         (ripe and state is None, Status.TO_DO, "Write the rapid review"),
