@@ -9,6 +9,7 @@ from services.intake.people.records import ApiToken, CaseMembership, Invitation,
 from shared.domain.access.policy import TABLE, Action, Role, Scope, Subject, Target, allows
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
+from shared.text.words import split_words
 
 IDLE = timedelta(minutes=30)
 LONGEST = timedelta(hours=12)
@@ -126,6 +127,11 @@ def check_membership(role: str, audience: str, held: Iterable[CaseMembership]) -
         raise Conflict("role-held", "This person already has that role on this case.")
     check_no_conflict(role, present)
     return _audience_for(role, audience)
+
+
+def fold_name(name: str) -> str:
+    """Return an agency's name without capitals, spaces or punctuation, for comparing."""
+    return "".join(split_words(name))
 
 
 def check_no_conflict(role: str, present: Iterable[str]) -> None:

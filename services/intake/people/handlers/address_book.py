@@ -6,12 +6,12 @@ from dataclasses import asdict, dataclass, replace
 
 from services.intake.people import domain
 from services.intake.people.guest import clean_mobile
+from services.intake.people.handlers import directory
 from services.intake.people.handlers.guest_links import Details
 from services.intake.people.handlers.signing_in.sign_in import DIRECTORY
 from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, AgencyContact, Person
 from shared.domain.access.policy import Role
-from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Facts, LogEntry
@@ -99,8 +99,8 @@ def change_agency(changed: Agency, *, by: str, uow: UnitOfWork, desk: Desk) -> b
     if changed == before:
         return False
     renamed = changed.name != before.name
-    if renamed and uow.count(Agency, name=changed.name):
-        raise Conflict("agency-exists", "An agency with this name already exists")
+    if renamed:
+        directory.check_agency_name(changed, uow)
     uow.save(changed)
     facts: Facts = {
         "actor": by,

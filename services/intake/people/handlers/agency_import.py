@@ -11,7 +11,6 @@ from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, AgencyKind
 from shared.domain.errors import Invalid
 from shared.ports.unit_of_work import UnitOfWork
-from shared.text.words import split_words
 
 _MAX_ROWS, _MAX_ERRORS = 500, 10
 _HEADINGS = {
@@ -59,11 +58,11 @@ def import_rows(rows: Sequence[AgencyRow], *, by: str, uow: UnitOfWork, desk: De
     Nothing is removed, and a retired agency stays retired. Without a column for the usual list,
     new agencies join it; with one, those that have a yes in any of their rows.
     """
-    known = {_normalise(one.name): one.id for one in directory.agencies(uow=uow)}
-    marked = {_normalise(row.name) for row in rows if row.usual}
+    known = {domain.fold_name(one.name): one.id for one in directory.agencies(uow=uow)}
+    marked = {domain.fold_name(row.name) for row in rows if row.usual}
     count = 0
     for row in rows:
-        key = _normalise(row.name)
+        key = domain.fold_name(row.name)
         if new := key not in known:
             known[key] = directory.add_agency(row.name, AgencyKind.OTHER, uow=uow, clock=desk.clock)
         agency = uow.get(Agency, known[key])
@@ -76,17 +75,13 @@ def import_rows(rows: Sequence[AgencyRow], *, by: str, uow: UnitOfWork, desk: De
     return count
 
 
-def _normalise(text: str) -> str:
-    return "".join(split_words(text))
-
-
 def _find_headings(sheet: Mapping[int, Sequence[str]]) -> tuple[int, dict[str, int]]:
     for number, cells in sheet.items():
         found = [
             (name, at)
             for at, cell in enumerate(cells)
             for name, pattern in _HEADINGS.items()
-            if re.fullmatch(pattern, _normalise(cell))
+            if re.fullmatch(pattern, domain.fold_name(cell))
         ]
         columns = dict(found)
         if columns.keys() >= {"agency", "email"}:
@@ -98,8 +93,8 @@ def _find_headings(sheet: Mapping[int, Sequence[str]]) -> tuple[int, dict[str, i
 
 def _parse_row(cells: Sequence[str], columns: Mapping[str, int]) -> AgencyRow:
     row = dict.fromkeys(_HEADINGS, "") | {k: cells[at] for k, at in columns.items() if cells[at:]}
-    kind, usual = _normalise(row["kind"]), row["usual"].casefold()
-    if not _normalise(row["agency"]):
+    kind, usual = domain.fold_name(row["kind"]), row["usual"].casefold()
+    if not domain.fold_name(row["agency"]):
         raise Invalid("name", "Enter the agency")
     if kind and kind not in _KINDS:
         kinds = ", ".join(AgencyKind).replace("-", " ")

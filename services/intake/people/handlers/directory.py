@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
 from services.intake.domain.register_people import check_family_label
+from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.log_entries import log_made_again
 from services.intake.people import domain
 from services.intake.people.guest import Guest
@@ -68,8 +69,17 @@ def add_agency(name: str, kind: str, *, uow: UnitOfWork, clock: Clock) -> str:
     agency = Agency(
         new_id("agy"), domain.clean_name(name), AgencyKind(kind), active=True, added_at=clock.now()
     )
+    check_agency_name(agency, uow)
     uow.add(agency)
     return agency.id
+
+
+def check_agency_name(agency: Agency, uow: UnitOfWork) -> None:
+    """Raise Conflict ``agency-exists`` if another has this name, however it is written."""
+    name = domain.fold_name(agency.name)
+    for other in uow.find(Agency):
+        if other.id != agency.id and domain.fold_name(other.name) == name:
+            raise Conflict("agency-exists", "An agency with this name already exists")
 
 
 def agencies(*, uow: UnitOfWork) -> list[Agency]:
@@ -596,7 +606,7 @@ def check_roles_at_address(
 
 @dataclass(frozen=True, slots=True)
 class Holding:
-    """A role that a person has on a case now. A link to an agency's request counts as one."""
+    """A role that a person has on a case now. Whoever answers an agency's request has one."""
 
     case: str
     person: str
@@ -610,6 +620,26 @@ def list_holdings(cases: Collection[str], uow: UnitOfWork) -> list[Holding]:
     return [
         *(Holding(member.case, member.person, member.role) for member in members),
         *(Holding(guest.case, guest.id, guest.role.value) for guest in linked if guest.request),
+        *_list_asked_officers(cases, uow),
+    ]
+
+
+def _list_asked_officers(cases: Collection[str], uow: UnitOfWork) -> list[Holding]:
+    requests = uow.find(AgencyRequest, case=tuple(cases))
+    asked = {
+        (request.case, request.agency)
+        for request in requests
+        if request.is_known_to_agency and request.state is not RequestState.CANCELLED
+    }
+    if not asked:
+        return []
+    people = uow.find(Person, agency=tuple({agency for _, agency in asked}), active=True)
+    officers = [person for person in people if Role.AGENCY_OFFICER in person.roles]
+    return [
+        Holding(case, officer.id, Role.AGENCY_OFFICER.value)
+        for case, agency in sorted(asked)
+        for officer in officers
+        if officer.agency == agency
     ]
 
 

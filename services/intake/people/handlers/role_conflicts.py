@@ -8,6 +8,8 @@ from itertools import combinations
 
 from services.intake.people import domain
 from services.intake.people.handlers import directory
+from shared.domain.access.policy import Role
+from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 
@@ -31,6 +33,22 @@ def check_addresses_in(text: str, case: str, role: str, uow: UnitOfWork, vault: 
     people = directory.see_some({held.person for held in holdings}, uow=uow, vault=vault)
     addressed = {person.id for person in people if domain.index_form(person.email) in addresses}
     domain.check_no_conflict(role, [held.role for held in holdings if held.person in addressed])
+
+
+def check_officers(case: str, agencies: Collection[str], uow: UnitOfWork, vault: Vault) -> None:
+    """Raise Conflict ``role-conflict`` if an officer of these agencies is a relative here."""
+    holdings = directory.list_holdings([case], uow)
+    relatives = {held.person for held in holdings if held.role == Role.FAMILY}
+    for agency in agencies if relatives else ():
+        officers = directory.officers_of(agency, uow=uow)
+        aliases = directory.find_aliases({*relatives, *officers}, uow, vault)
+        if any(aliases[officer] & relatives for officer in officers):
+            raise Conflict(
+                "role-conflict",
+                "A records officer of an agency that you chose is a relative or advocate on this "
+                "case, and would read the request. First remove one of the two roles.",
+                agency=agency,
+            )
 
 
 def find_role_conflicts(

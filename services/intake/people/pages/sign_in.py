@@ -203,27 +203,35 @@ def _add_enrolment(pages: Blueprint, desk: Desk) -> None:
 # --- invitations ------------------------------------------------------------------------------
 
 
-def _add_invitation(pages: Blueprint, desk: Desk) -> None:
-    def invited(secret: str) -> Person | None:
-        """Whose link it is; nobody's while it waits for a second person."""
-        with desk.uow_factory() as uow:
+def _find_invited(secret: str, desk: Desk) -> Person | Response:
+    """Return whose link it is, or the page that says why it cannot be used now."""
+    with desk.uow_factory() as uow:
+        try:
             link = directory.check_invitation(secret, uow=uow, key=desk.key, clock=desk.clock)
-            waits = agreements.waiting(link, desk.clock.now(), uow)
-            return None if waits else uow.get(Person, link.person)
+        except Refused:
+            # A link that never existed gets the same page, so a stranger learns nothing.
+            days = domain.INVITATION_LIFE.days
+            return make_response(render_template("people/invitation_over.html", days=days), 404)
+        if agreements.waiting(link, desk.clock.now(), uow):
+            return _again("people/link_waits.html", Form(), 409)
+        return uow.get(Person, link.person)
 
+
+def _add_invitation(pages: Blueprint, desk: Desk) -> None:
     @pages.get("/invitations/<secret>")
     @guarded(Action.PUBLIC)
     def invitation_page(secret: str) -> Response | str:
-        if invited(secret) is None:
-            return _again("people/link_waits.html", Form(), 409)
+        found = _find_invited(secret, desk)
+        if not isinstance(found, Person):
+            return found
         return render_template("people/invitation.html", form=Form())
 
     @pages.post("/invitations/<secret>")
     @guarded(Action.PUBLIC)
     def invitation_send(secret: str) -> Response:
-        form, found = read_form(_NewPassword()), invited(secret)
-        if found is None:
-            return _again("people/link_waits.html", Form(), 409)
+        form, found = read_form(_NewPassword()), _find_invited(secret, desk)
+        if not isinstance(found, Person):
+            return found
         try:
             if form.ok:
                 email = directory.view(found, desk.vault).email

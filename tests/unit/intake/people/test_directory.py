@@ -255,6 +255,8 @@ def test_a_link_works_once_and_a_week(site):
     browser.get(f"/invitations/{second}")
     browser.post(f"/invitations/{second}", {"password": "lanterns over water"})
     assert browser.get(f"/invitations/{second}").status_code == 404  # used
+    for secret in (second, "never-made"):
+        assert "This invitation cannot be used" in browser.get(f"/invitations/{secret}").text
     third = invite(site, person)
     site.clock.forward(7 * 24 * 3600)
     assert browser.get(f"/invitations/{third}").status_code == 404  # old
