@@ -72,7 +72,7 @@ def _asking(api: Blueprint, front: Front) -> None:
     @api.arguments(schemas.ExtendSchema)
     @api.response(200, schemas.RequestSchema)
     def extend(sent: dict[str, Any], request_id: str) -> Any:
-        """Give one agency more time, with a reason."""
+        """Give one agency a later or an earlier date, with a reason. The agency is told."""
         with front.units() as uow:
             made = requests.extend_request(
                 request_id, sent["until"], sent["reason"], by=actor(), uow=uow, desk=front.desk
@@ -85,7 +85,7 @@ def _asking(api: Blueprint, front: Front) -> None:
     @guarded(Action.REQUEST_ISSUE, target=front.of_request)
     @api.response(204)
     def take_back(request_id: str) -> None:
-        """Take back a request that nobody has answered."""
+        """Withdraw a request, answered or not. The agency is told, and its files stay."""
         with front.units() as uow:
             requests.cancel_request(request_id, by=actor(), uow=uow, desk=front.desk)
             uow.commit()

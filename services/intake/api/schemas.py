@@ -111,12 +111,13 @@ class IssueSchema(Input):
     )
     period_from = fields.Date(load_default=None)
     period_to = fields.Date(load_default=None)
+    due_on = fields.Date(load_default=None)
     people = fields.List(fields.String(), load_default=list)
     contact = fields.String(load_default="")
 
 
 class ExtendSchema(Input):
-    """More time for one agency."""
+    """Another date for one agency."""
 
     until = fields.Date(required=True)
     reason = text(required=True)

@@ -288,7 +288,7 @@ def return_clock(request: AgencyRequest, today: date, calendar: Calendar) -> Clo
         request.day0,
         today,
         calendar,
-        extended_to=request.extended_to,
+        given=request.extended_to or request.due_on,
         answered_on=answered if request.state.is_answer else None,
     )
 

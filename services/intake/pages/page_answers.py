@@ -126,7 +126,7 @@ def _describe_request(
     if asked.state is RequestState.CANCELLED:
         due = "No longer due"
     elif asked.extended_to:
-        due += " (extended)"
+        due += " (date changed)"
     return RequestRow(
         id=asked.id,
         agency=shown.agency,

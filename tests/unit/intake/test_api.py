@@ -253,16 +253,17 @@ def test_the_letter_is_read_by_its_agency(site, request_id):
 
 
 def test_nil_return_extension_and_taking_back(site, manager, request_id):
-    """More time, then a nil return; an answered request cannot be taken back."""
+    """More time, then a nil return; an answered request can be withdrawn, once."""
     more = {"until": "2026-12-18", "reason": "Closed for a week"}
     shown = manager.api("POST", f"/requests/{request_id}/extension", json=more).json
     assert shown["clock"]["due_on"] == "2026-12-18"
     nil = {"systems": ["Case system"], "confirmed": True}
     answer = site.officer().api("POST", f"/requests/{request_id}/nil-return", json=nil)
     assert answer.status_code == 201
-    assert manager.api("POST", f"/requests/{request_id}/cancel").status_code == 409
     case = shown["case"]
     assert manager.api("GET", f"/cases/{case}/requests").json[0]["state"] == "nil"
+    assert manager.api("POST", f"/requests/{request_id}/cancel").status_code == 204
+    assert manager.api("POST", f"/requests/{request_id}/cancel").status_code == 409
     assert manager.api("GET", f"/requests/{request_id}/documents").json == []
 
 

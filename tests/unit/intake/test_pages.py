@@ -212,7 +212,8 @@ def test_facts_nobody_types_have_no_form(manager, case, kind):
 def test_agencies_are_asked_in_one_form(site, manager, case):
     """Both agencies get the letter; a second round leaves them out."""
     path = f"/cases/{case}/requests/new"
-    assert "must answer by 14 December 2026" in manager.get(path).text
+    proposed = re.findall(r'name="due_on-\w+"[^>]* value="(\d+)"', manager.get(path).text)
+    assert proposed == ["14", "12", "2026"]
     sent = {
         "agencies": list(site.agencies),
         "asked": f"About {CHILD}",

@@ -459,11 +459,11 @@ def c6(
     today: date,
     calendar: Calendar,
     *,
-    extended_to: date | None = None,
+    given: date | None = None,
     answered_on: date | None = None,
 ) -> ClockView:
     """C6: one agency's return; an accepted return or a signed nil return stops it."""
-    due = due_dates.agency_return(day0, calendar, extended_to)
+    due = due_dates.agency_return(day0, calendar, given)
     return view(ClockCode.C6, due, today, calendar, stopped_on=answered_on)
 
 

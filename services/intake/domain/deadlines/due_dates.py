@@ -1,7 +1,7 @@
 """When things are due. One pure function per statutory or guidance clock.
 
 Where a paragraph or section is known it is named. Local practice (C4, C6 to C9, the interval of
-C16) is shown as such. C6 may be changed per request, C8 and C16 by a setting; the rest is not
+C16) is shown as such. C6 is chosen per request, C8 and C16 by a setting; the rest is not
 negotiable in the product.
 """
 
@@ -27,8 +27,7 @@ NOTIFY_DAYS = 5
 RAPID_REVIEW_DAYS = 15
 REQUEST_DAYS = 1
 SIGN_OFF_TARGET_DAYS = 12
-RETURN_TARGET_DAYS = 7
-RETURN_HARD_DAYS = 10
+RETURN_DAYS = 10
 REVIEW_MONTHS = 6
 COPY_DAYS = 7
 REVIEWER_NOTICE_DAYS = 2
@@ -133,13 +132,24 @@ def return_day0(issued_on: date, sin_sent_on: date | None, calendar: Calendar) -
     return issued_on
 
 
-def agency_return(day0: date, calendar: Calendar, extended_to: date | None = None) -> Due:
-    """C6 (local practice): target working day 7, hard limit working day 10 or the extension."""
-    target = add_working_days(day0, RETURN_TARGET_DAYS, calendar)
-    if extended_to:
-        return _due(day0, extended_to, extended_to, "extension", calendar)
-    hard = add_working_days(day0, RETURN_HARD_DAYS, calendar)
-    return _due(day0, hard, target, f"working day {RETURN_HARD_DAYS}", calendar)
+def agency_return(day0: date, calendar: Calendar, given: date | None = None) -> Due:
+    """C6 (local practice): the day that the agency was given, or else working day 10."""
+    if given:
+        return Due(day0, given, given, "the partnership set the date", calendar.area)
+    return _working_days(day0, RETURN_DAYS, calendar)
+
+
+def propose_return(day0: date, today: date, review_due_on: date | None, calendar: Calendar) -> date:
+    """C6: working day 10, or sooner if the rapid review, whose last day is ahead, needs that."""
+    usual = agency_return(day0, calendar).due_on
+    if review_due_on is None:
+        return usual
+    # Best before the partners begin to sign, and at least before the last day.
+    for days_before in (RAPID_REVIEW_DAYS - SIGN_OFF_TARGET_DAYS, 1):
+        day = subtract_working_days(review_due_on, days_before, calendar)
+        if day > today:
+            return min(usual, day)
+    return today
 
 
 def local_review(decided_on: date, calendar: Calendar) -> Due:

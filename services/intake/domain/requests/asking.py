@@ -90,6 +90,11 @@ class AgencyRequest:
     revision: int = 0
     completed_at: datetime | None = None
     question: str = ""
+    due_on: date | None = None
+    """The date that the agency was first given. ``extended_to`` replaces it, and may be earlier.
+
+    A question has none, nor has a request from before 0.8.0. Their date follows from ``day0``.
+    """
 
     @property
     def is_brought_in(self) -> bool:
@@ -128,7 +133,7 @@ class RequestEmail:
 
 @dataclass(frozen=True, slots=True)
 class Extension:
-    """More time for one agency, with the reason; earlier extensions stay on record."""
+    """Another date for one agency, with the reason; the dates before it stay on record."""
 
     id: str
     request: str

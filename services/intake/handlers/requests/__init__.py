@@ -1,4 +1,4 @@
-"""Asking agencies for records: links, the form to fill in, more time, and nil returns.
+"""Asking agencies for records: links, the form to fill in, their dates, and nil returns.
 
 Start with ``asking.py``.
 """

@@ -1,4 +1,4 @@
-"""Asking agencies, giving them more time, and taking their signed nil returns."""
+"""Asking agencies, changing their dates, and taking their signed nil returns."""
 
 import json
 from collections.abc import Sequence
@@ -8,7 +8,6 @@ from typing import Any
 
 from services.intake.domain.cases import check_text
 from services.intake.domain.deadlines import due_dates
-from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.documents.accepted import Document, DocumentState
 from services.intake.domain.documents.uploads import Upload, UploadState
 from services.intake.domain.messages import Message, MessageState
@@ -26,7 +25,7 @@ from services.intake.domain.requests.asking import (
 )
 from services.intake.handlers import text_checks
 from services.intake.handlers.answering import officers_for
-from services.intake.handlers.deadlines import open_case_record, refresh, timeline
+from services.intake.handlers.deadlines import open_case_record, refresh, return_clock
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.requests.chronologies import tell_who_was_asked
 from services.intake.handlers.requests.details import (
@@ -36,8 +35,10 @@ from services.intake.handlers.requests.details import (
     details_of,
     keep_details,
 )
+from services.intake.handlers.requests.return_dates import check_return_date, find_return_dates
 from services.intake.log_entries import log_made_again
 from services.intake.notices import send_notice
+from services.intake.people.handlers.role_conflicts import check_officers
 from services.intake.people.records import Agency
 from shared.contracts.envelope import canonical
 from shared.domain.access.policy import Role
@@ -51,6 +52,7 @@ ASKED = "request-asked"
 EXTENSION = "extension-reason"
 SYSTEMS = "systems-searched"
 _NOT_CLEAR = "The wording of this request is being checked. Look again later, or ask a question."
+_WITHDRAWN = "This request was withdrawn."
 IN_THE_CHECKS = (UploadState.RECEIVED, UploadState.WAITING)
 
 
@@ -63,6 +65,8 @@ class Ask:
     period_from: date | None = None
     period_to: date | None = None
     details: Details = field(default_factory=Details)
+    due_on: date | None = None
+    """Without one, the agencies are given the date that Lockgate proposes."""
 
 
 def issue_requests(
@@ -70,9 +74,9 @@ def issue_requests(
 ) -> tuple[AgencyRequest, ...]:
     """Ask several agencies in one action; each gets its own clock.
 
-    Raises Invalid ``agencies``, ``asked``, ``return-types`` or ``period-order``, and what
-    ``check_details`` raises; Conflict ``request-open`` with the agency that still has an open
-    request on this case.
+    Raises Invalid ``agencies``, ``asked``, ``return-types``, ``period-order``, ``due-past`` or
+    ``due-far``, and what ``check_details`` raises; Conflict ``role-conflict``, or ``request-open``
+    with the agency that still has an open request on this case.
     """
     open_case_record(case, uow)
     chosen = _check_ask(agencies, ask)
@@ -91,9 +95,10 @@ def issue_requests(
             agency=already[0].agency,
         )
     batch, now = new_id("batch"), desk.clock.now()
-    day0 = due_dates.return_day0(
-        desk.today(), timeline(case, uow).on(FactKind.SIN_SENT), desk.calendar(uow)
-    )
+    dates = find_return_dates(case, uow, desk)
+    due_on = ask.due_on or dates.proposed
+    check_return_date(due_on, desk.today(), "due")
+    check_officers(case, chosen, uow, desk.vault)
     made = tuple(
         _issue(
             AgencyRequest(
@@ -103,7 +108,8 @@ def issue_requests(
                 batch=batch,
                 issued_at=now,
                 issued_by=by,
-                day0=day0,
+                day0=dates.day0,
+                due_on=due_on,
                 return_types=tuple(kind.value for kind in ask.return_types),
                 sealed_asked=desk.seal_text(case, ASKED, asked),
                 legal_basis=LEGAL_BASIS_VERSION,
@@ -127,10 +133,11 @@ def issue_question(
 ) -> AgencyRequest:
     """Pass a reviewer's question on, beside any other open request to the agency.
 
-    Raises Conflict ``agency-retired``.
+    Raises Conflict ``agency-retired`` or ``role-conflict``.
     """
     if uow.count(Agency, id=agency, active=False):
         raise Conflict("agency-retired", "This agency is retired. Decline the question.")
+    check_officers(question.case, [agency], uow, desk.vault)
     request = AgencyRequest(
         id=new_id("req"),
         case=question.case,
@@ -153,7 +160,12 @@ def issue_question(
 def read_letter(
     request: AgencyRequest, *, manages: bool, uow: UnitOfWork, desk: Desk
 ) -> tuple[str, Details]:
-    """What is asked for, and the details. Only a manager reads what has not passed its check."""
+    """What is asked for, and the details. Only a manager reads what has not passed its check.
+
+    Nor does anybody else read a withdrawn request, which may have gone to the wrong agency.
+    """
+    if request.state is RequestState.CANCELLED and not manages:
+        return _WITHDRAWN, Details()
     asked, details = _NOT_CLEAR, details_of(request, uow, desk)
     if (
         manages
@@ -193,7 +205,7 @@ def _check_ask(agencies: Sequence[str], ask: Ask) -> tuple[str, ...]:
 
 def _issue(request: AgencyRequest, uow: UnitOfWork, desk: Desk) -> AgencyRequest:
     desk.staff.agency_name(request.agency, uow)  # refuses an agency that is not in the register
-    due = due_dates.agency_return(request.day0, desk.calendar(uow))
+    due = due_dates.agency_return(request.day0, desk.calendar(uow), request.due_on)
     desk.vault.log(
         LogEntry(
             request.id,
@@ -227,15 +239,15 @@ def _issue(request: AgencyRequest, uow: UnitOfWork, desk: Desk) -> AgencyRequest
 def extend_request(
     request_id: str, until: date, reason: str, *, by: str, uow: UnitOfWork, desk: Desk
 ) -> AgencyRequest:
-    """Give one agency more time, with a reason.
+    """Give one agency a later or an earlier date, with a reason, and tell it.
 
-    Raises Invalid ``extension-past`` for a day that is over, ``reason-required``; Conflict
+    Raises Invalid ``extension-past``, ``extension-far`` or ``reason-required``; Conflict
     ``request-answered``.
     """
     request = open_request(request_id, uow)
     why = check_text(reason, "reason-required", "the reason")
-    if until < desk.today():
-        raise Invalid("extension-past", "The new date must be today or in the future.")
+    check_return_date(until, desk.today(), "extension")
+    before = return_clock(request, desk.today(), desk.calendar(uow)).due
     extension = Extension(
         id=new_id("ext"),
         request=request_id,
@@ -255,21 +267,31 @@ def extend_request(
     )
     uow.add(extension)
     uow.save(replace(request, extended_to=until))
+    if before is None or before.due_on != until:
+        officers = officers_for(request, uow, desk)
+        send_notice(
+            "request-date-changed", request.case, request_id, uow, people=officers, due_on=until
+        )
     refresh(request.case, "extension", uow=uow, desk=desk)
     return uow.get(AgencyRequest, request_id)
 
 
 def cancel_request(request_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> None:
-    """Take back a request made by mistake; an answered one stays. Raises ``request-answered``.
+    """Withdraw a request, answered or not, and tell its agency. Files that it sent stay in use.
 
-    A question that it passed on waits for the manager again.
+    A question that it passed on waits for the manager again. Raises Conflict ``request-answered``
+    for one that is withdrawn already, or that only holds files which were brought in.
     """
-    request = open_request(request_id, uow)
+    request = uow.get(AgencyRequest, request_id)
+    if request.state is RequestState.CANCELLED or request.is_brought_in:
+        raise Conflict("request-answered", "This request cannot be withdrawn.", state=request.state)
     facts = {"actor": by, "request": request_id}
     log_made_again(f"cancel-{request_id}", "request-cancelled", request.case, facts, desk.vault)
     uow.save(replace(request, state=RequestState.CANCELLED))
     for question in uow.find(Message, id=request.question, state=MessageState.FORWARDED):
         uow.save(replace(question, state=MessageState.OPEN))
+    officers = officers_for(request, uow, desk)
+    send_notice("request-withdrawn", request.case, request_id, uow, people=officers)
     tell_who_was_asked(request.case, uow)
 
 
@@ -349,6 +371,7 @@ def sign_nil_return(
         aggregate=request_id,
         body={"request": request_id, "agency": request.agency, "person": by},
     )
+    _tell_managers_of_return(request, by, uow, desk)
     refresh(request.case, "nil-return", uow=uow, desk=desk)
     return nil
 
@@ -386,8 +409,12 @@ def complete_return(request_id: str, *, by: str, uow: UnitOfWork, desk: Desk) ->
     settle_request(request_id, uow=uow, desk=desk)
     officers = officers_for(request, uow, desk)
     send_notice("return-recorded", request.case, request_id, uow, people=officers)
+    _tell_managers_of_return(request, by, uow, desk)
+
+
+def _tell_managers_of_return(request: AgencyRequest, by: str, uow: UnitOfWork, desk: Desk) -> None:
     if by not in desk.staff.managers(request.case, uow):
-        send_notice("return-complete", request.case, request_id, uow, roles=[Role.MANAGER])
+        send_notice("return-complete", request.case, request.id, uow, roles=[Role.MANAGER])
 
 
 def settle_request(request_id: str, *, uow: UnitOfWork, desk: Desk) -> None:

@@ -1,4 +1,4 @@
-"""Asking agencies: one letter to many; more time for one, or other people to search for."""
+"""Asking agencies: one letter to many; another date for one, or other people to search for."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
@@ -6,8 +6,6 @@ from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request
 
-from services.intake.domain.deadlines import due_dates
-from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.register_people import RegisteredPerson
 from services.intake.domain.requests.asking import (
     LEGAL_BASIS,
@@ -17,19 +15,25 @@ from services.intake.domain.requests.asking import (
 )
 from services.intake.domain.requests.letter_names import Passage, mark_names, use_labels
 from services.intake.front import Front, actor
-from services.intake.handlers.deadlines import timeline
+from services.intake.handlers.deadlines import return_clock
 from services.intake.handlers.documents.listing import shown_uploads
 from services.intake.handlers.doubted_children import list_doubted_labels
 from services.intake.handlers.register_people import people_of
 from services.intake.handlers.requests import agency_forms, recipients
 from services.intake.handlers.requests import asking as requests
 from services.intake.handlers.requests.details import Details, details_of
-from services.intake.pages.times import TypedWrongError, needed_day, typed_day
+from services.intake.handlers.requests.return_dates import (
+    ReturnDates,
+    check_return_date,
+    find_return_dates,
+)
+from services.intake.pages.times import PARTS, TypedWrongError, needed_day, typed_day
 from services.intake.people.handlers import address_book, directory
 from services.intake.review.handlers.start.case_details import load_case_details
 from services.intake.review.handlers.start.notification_pack import answers
 from services.intake.words import role_called
 from shared.domain.access.policy import Action
+from shared.domain.calendar import in_words
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor
@@ -45,6 +49,8 @@ _FIELDS = {
     "asked": "asked",
     "return-types": "return_types",
     "period-order": "from",
+    "due-past": "due_on",
+    "due-far": "due_on",
     "request-people": "people",
     "request-contact": "contact",
     "request-forms": "forms",
@@ -91,7 +97,7 @@ def add(pages: Blueprint, front: Front) -> None:
             case = uow.get(AgencyRequest, request_id).case
             requests.cancel_request(request_id, by=actor(), uow=uow, desk=front.desk)
             uow.commit()
-        flash("The request was withdrawn.", "success")
+        flash("The request was withdrawn. The agency is told by email.", "success")
         return redirect(f"/cases/{case}", 303)
 
 
@@ -129,8 +135,10 @@ def _issue(front: Front, case: str) -> Any:
             typed_day(typed, "from"),
             typed_day(typed, "to"),
             _details(typed),
+            typed_day(typed, "due_on"),
         )
         with front.units() as uow:
+            _warn_if_late(typed, "due_on", find_return_dates(case, uow, front.desk), front)
             made = requests.issue_requests(
                 case, typed["agencies"], ask, by=actor(), uow=uow, desk=front.desk
             )
@@ -145,6 +153,23 @@ def _issue(front: Front, case: str) -> Any:
         wrong = {_FIELDS.get(error.code, "agencies"): error.message}
         return _form(front, case, Form({}, typed, wrong), marked), 422
     return _report_asked(case, len(made) - len(untold), untold)
+
+
+def _warn_if_late(typed: dict[str, Any], field: str, dates: ReturnDates, front: Front) -> None:
+    """Raise TypedWrongError for a day that misses the rapid review, until she has kept that day.
+
+    The form then has ``late_date``, and offers to keep it.
+    """
+    day = typed_day(typed, field)
+    if day is None or dates.review_due_on is None or not dates.is_too_late(day):
+        return
+    check_return_date(day, front.desk.today(), "due")  # An absurd day cannot be kept.
+    typed["late_date"] = day.isoformat()
+    if typed.get("keep_date") != typed["late_date"]:
+        due = in_words(dates.review_due_on)
+        raise TypedWrongError(
+            field, f"The rapid review is due on {due}. Enter an earlier date, or keep this one"
+        )
 
 
 def _report_asked(case: str, told: int, untold: Sequence[str]) -> Any:
@@ -198,11 +223,10 @@ def _form(front: Front, case: str, form: Form | None = None, marked: Sequence[Pa
     with front.units() as uow:
         people = _people(front, case, uow)
         choices = _choices(front, case, people, uow) | _offer_agencies(front, case, uow)
-        form = form or Form(typed=_first_answers(front, case, people, uow))
+        dates = find_return_dates(case, uow, front.desk)
+        proposed = {f"due_on-{part}": str(getattr(dates.proposed, part)) for part in PARTS}
+        form = form or Form(typed=_first_answers(front, case, people, uow) | proposed)
         known = load_case_details(case, uow=uow, desk=front.desk)
-        calendar = front.desk.calendar(uow)
-        sent_on = timeline(case, uow).on(FactKind.SIN_SENT)
-    day0 = due_dates.return_day0(front.desk.today(), sent_on, calendar)
     return render_template(
         "intake/issue.html",
         **choices,
@@ -210,7 +234,7 @@ def _form(front: Front, case: str, form: Form | None = None, marked: Sequence[Pa
         marked=marked,
         edits_book=may(Action.ADDRESS_BOOK_EDIT),
         returns=RETURNS,
-        due=due_dates.agency_return(day0, calendar),
+        review_due_on=dates.review_due_on,
         legal_basis=LEGAL_BASIS,
         form=form,
         errors=form.errors,
@@ -301,6 +325,8 @@ def _extend(front: Front, request_id: str) -> Any:
     try:
         until = needed_day(typed, "until")
         with front.units() as uow:
+            case = uow.get(AgencyRequest, request_id).case
+            _warn_if_late(typed, "until", find_return_dates(case, uow, front.desk), front)
             made = requests.extend_request(
                 request_id, until, typed.get("reason", ""), by=actor(), uow=uow, desk=front.desk
             )
@@ -310,7 +336,7 @@ def _extend(front: Front, request_id: str) -> Any:
     except Invalid as error:
         field = "reason" if error.code == "reason-required" else "until"
         return _extension(front, request_id, Form({}, typed, {field: error.message})), 422
-    flash("The agency has more time.", "success")
+    flash(f"The date is now {in_words(until)}. The agency is told by email.", "success")
     return redirect(f"/cases/{made.case}", 303)
 
 
@@ -318,8 +344,12 @@ def _extension(front: Front, request_id: str, form: Form) -> str:
     with front.units() as uow:
         found = uow.get(AgencyRequest, request_id)
         agency = front.staff.agency_name(found.agency, uow)
+        due = return_clock(found, front.desk.today(), front.desk.calendar(uow)).due
+        dates = find_return_dates(found.case, uow, front.desk)
     return render_template(
         "intake/extension.html",
+        due=due,
+        review_due_on=dates.review_due_on,
         agency=agency,
         form=form,
         errors=form.errors,

@@ -17,7 +17,13 @@ from services.intake.domain.requests.asking import (
     ReturnType,
 )
 from services.intake.front import Front, actor, own_agency
-from services.intake.handlers.case_records import Recording, holding, readable, values_of
+from services.intake.handlers.case_records import (
+    Recording,
+    holding,
+    readable,
+    values_of,
+    within_reach,
+)
 from services.intake.handlers.documents import listing
 from services.intake.handlers.requests import agency_forms
 from services.intake.handlers.requests import asking as requests
@@ -152,10 +158,10 @@ def _sheet(front: Front, found: AgencyRequest, uow: UnitOfWork) -> IdentitySheet
 
 def _correspondence(front: Front, found: AgencyRequest, uow: UnitOfWork) -> dict[str, Any]:
     """The last message and, for a manager, every chase, escalation and held text."""
-    messages = holding(QUESTION.name, found.case, uow, about=found.id)
     kinds = (CHASE, ESCALATION) if may(Action.REQUEST_ISSUE, Target(case=found.case)) else ()
     chased = [one for kind in kinds for one in holding(kind.name, found.case, uow, about=found.id)]
     at = Recording(found.case, actor(), uow, front.desk, found.id, subject())
+    messages = [message for message in within_reach(QUESTION, at) if message.holds]
     last = readable(QUESTION, messages, at)[-1:]
     return {
         "held": find_held_texts(at),

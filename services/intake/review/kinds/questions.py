@@ -1,11 +1,12 @@
 """A question about a request, from the agency or to it, and its answer."""
 
+from dataclasses import replace
+
 from services.intake.domain.case_records import (
     CaseRecord,
     Field,
     FieldType,
     Values,
-    WrongFields,
 )
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers.answering import officers_for
@@ -31,10 +32,19 @@ def _barred(at: Recording) -> str:
     return "This request was withdrawn." if taken_back else ""
 
 
-def _check(values: Values, at: Recording) -> None:
-    asked = holding(QUESTION.name, at.case, at.uow, about=at.request, outcome="question")
-    if values["what"] == "answer" and not asked:
-        raise WrongFields({"what": "Nothing was asked yet. Choose 'A question'"})
+def _sees(record: CaseRecord, at: Recording) -> bool:
+    """A message may name people, and a withdrawn request may have gone to the wrong agency."""
+    if at.manages or record.recorded_by == at.by:
+        return True
+    return at.uow.get(AgencyRequest, record.about).state is not RequestState.CANCELLED
+
+
+def _ask(at: Recording) -> tuple[Field, ...]:
+    """Until something has been asked, a message can only be a question."""
+    what, message = QUESTION.fields
+    if holding(QUESTION.name, at.case, at.uow, about=at.request, outcome="question"):
+        return what, message
+    return replace(what, options=what.options[:1], is_implied=True), message
 
 
 def _tell_the_other_side(record: CaseRecord, _: Values, at: Recording) -> None:
@@ -78,7 +88,8 @@ QUESTION = Kind(
     outcome="what",
     reader="The agency",
     barred=_barred,
-    check=_check,
+    asks=_ask,
+    sees=_sees,
     then=_tell_the_other_side,
 )
 

@@ -142,8 +142,7 @@ def test_example_16_plan_of_a_rapid_review():
     sent, issued = date(2026, 11, 30), date(2026, 12, 1)
     day0 = due_dates.return_day0(issued, sent, ENGLAND)
     returns = c6(day0, issued, ENGLAND)
-    assert returns.due.target_on == date(2026, 12, 9)
-    assert returns.due.due_on == date(2026, 12, 14)
+    assert returns.due.target_on == returns.due.due_on == date(2026, 12, 14)
     assert due_dates.rapid_review(sent, ENGLAND).due_on == date(2026, 12, 21)
 
 

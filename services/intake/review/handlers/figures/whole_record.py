@@ -215,7 +215,7 @@ class _Reader:
             for more in extensions.get(one.id, ()):
                 why = desk.open_text(case, requests.EXTENSION, more.sealed_reason)
                 given = self.when(more.granted_at, more.granted_by)
-                rows.append((f"More time, until {uk_date(more.until)}", f"{given}\n{why}"))
+                rows.append((f"Date changed to {uk_date(more.until)}", f"{given}\n{why}"))
             for nil in nils.get(one.id, ()):
                 systems = "; ".join(requests.nil_statement(nil, desk)["systems"])
                 label = "Nil return" + (" (replaced since)" if nil.superseded_by else "")
