@@ -46,7 +46,8 @@ def ask(manager: Visitor, case: str, form: Path) -> None:
 def write(person: Visitor, link: str, what: str, message: str) -> None:
     """Write a message, and go back to the request."""
     person.follow(link, "questions")
-    person.page.get_by_label(what, exact=True).check()
+    if link != "Ask a question":  # The first message can only be a question.
+        person.page.get_by_label(what, exact=True).check()
     person.fill(message=message)
     person.press("Send the message")
     person.back()
