@@ -26,6 +26,7 @@ EXCEPTED = {
     "Lockgate published, emailed or ended access": {
         "publication", "publication-ended", "reasons-sent", "delay-notice", "views-wanted",
         "escalation", "safety-actions-shared", "fact-check", "reviewer-removed", "duplicate",
+        "duplicate-copy",
     },
     "Lockgate made the entry, or asked for it": {
         "duplicate-referral", "referral-taken-back", "handed-over", "handed-over-answer",
