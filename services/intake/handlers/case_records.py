@@ -37,9 +37,10 @@ from services.intake.handlers.deadlines import (
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.national import is_national
 from services.intake.handlers.record_dates import Dated, apply_changes, check_dates
+from services.intake.handlers.recording import Recording as Recording  # noqa: PLC0414 - declarations take it from here
 from services.intake.notices import send_notice
 from shared.contracts.envelope import canonical
-from shared.domain.access.policy import Action, Role, Subject, Target, allows
+from shared.domain.access.policy import Action, Role, Subject
 from shared.domain.copies.audience import AudienceKind
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
@@ -55,36 +56,6 @@ STRANGERS = AudienceKind.PUBLIC.value
 _KINDS: dict[str, Kind] = {}
 TO = Field("to", "Which one is this about?", FieldType.CHOICE, "Choose which one this is about")
 """The first field of every kind that answers another."""
-
-
-@dataclass(frozen=True, slots=True)
-class Recording:
-    """Where a record is made, by whom, and the ports. ``request`` is empty on a case itself."""
-
-    case: str
-    by: str
-    uow: UnitOfWork
-    desk: Desk
-    request: str = ""
-    subject: Subject = field(default_factory=Subject)
-    """Who asks. Without one, nothing is shown that waits for a check."""
-    changes: str = ""
-    """While a record is added: the id of the record that its writer chose to change."""
-
-    @property
-    def reference(self) -> str:
-        """What people call the case."""
-        return self.uow.get(Case, self.case).reference
-
-    @property
-    def manages(self) -> bool:
-        """Whether who asks is a manager of the case."""
-        return allows(self.subject, Action.CASE_MANAGE, Target(case=self.case))
-
-    @property
-    def reads_unchecked(self) -> bool:
-        """Whether who asks is a manager or a partner, who read the names in typed text."""
-        return allows(self.subject, Action.DECISION_SEE, Target(case=self.case))
 
 
 @dataclass(frozen=True, slots=True)
@@ -284,7 +255,7 @@ def add_record(
     )
     is_correction = earlier and not (kind.is_new_step and kind.is_new_step(record, at))
     corrected = list_versions(earlier[-1], at.uow) if is_correction and kind.dates else []
-    changes = check_dates(kind, record, values, corrected, at)
+    changes = check_dates(kind.dates, kind.fields, record, values, corrected, at)
     for one in earlier:
         at.uow.save(replace(one, holds=False))
     at.uow.add(record)

@@ -42,10 +42,10 @@ from services.intake.domain.deadlines.facts import (
     drop_taken_back,
 )
 from services.intake.domain.deadlines.information_clocks import reckon_requests
-from services.intake.domain.deadlines.order import check_fact, list_earlier_steps, place_after
 from services.intake.domain.deadlines.standing import DueChange, Reminder, Standing, reminder_for
 from services.intake.domain.decision.decisions import Decision, DecisionState
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
+from services.intake.domain.step_order import check_fact, list_earlier_steps, place_after
 from services.intake.domain.text_checks import TextCheck
 from services.intake.handlers.answering import officers_for
 from services.intake.handlers.desk import SERVICE, Desk

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from typing import TYPE_CHECKING
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
 from services.intake.domain.deadlines.facts import (
@@ -12,7 +11,7 @@ from services.intake.domain.deadlines.facts import (
     FactKind,
     Timeline,
 )
-from services.intake.domain.deadlines.order import (
+from services.intake.domain.step_order import (
     Step,
     check_order,
     list_earlier_steps,
@@ -25,10 +24,8 @@ from services.intake.handlers.deadlines import (
     take_back_fact,
     timeline,
 )
+from services.intake.handlers.recording import Recording
 from shared.domain.calendar import in_words, local_date, start_of_day
-
-if TYPE_CHECKING:
-    from services.intake.handlers.case_records import Kind, Recording
 
 _NOON = timedelta(hours=12)
 
@@ -37,7 +34,7 @@ _NOON = timedelta(hours=12)
 class Dated:
     """Something that a record says has happened.
 
-    It follows what ``order.py`` says for its ``fact``, and whatever ``follows`` returns.
+    It follows what ``step_order.py`` says for its ``fact``, and whatever ``follows`` returns.
     """
 
     fact: FactKind | None
@@ -58,10 +55,10 @@ def place_on_day(day: date, recorded_at: datetime) -> datetime:
 
 
 def list_own_facts(
-    kind: Kind, versions: Sequence[CaseRecord], facts: Iterable[ClockFact]
+    dates: Sequence[Dated], versions: Sequence[CaseRecord], facts: Iterable[ClockFact]
 ) -> list[ClockFact]:
     """Return those facts that these versions of one record gave the clocks."""
-    declared = {dated.fact for dated in kind.dates}
+    declared = {dated.fact for dated in dates}
     keys = {version.id for version in versions}
     if not declared.isdisjoint(OF_A_BREACH_OR_REQUEST):
         keys |= {version.about for version in versions}
@@ -78,21 +75,26 @@ class FactChanges:
 
 
 def check_dates(
-    kind: Kind, record: CaseRecord, values: Values, corrected: Sequence[CaseRecord], at: Recording
+    dates: Sequence[Dated],
+    asked: Sequence[Field],
+    record: CaseRecord,
+    values: Values,
+    corrected: Sequence[CaseRecord],
+    at: Recording,
 ) -> FactChanges:
     """Return what a record that is not yet stored would change. Raises WrongFields.
 
     ``corrected`` holds the versions that it corrects, the newest first.
     """
     changes = FactChanges([], [])
-    if not kind.dates:
+    if not dates:
         return changes
     times = timeline(at.case, at.uow)
-    own_facts = list_own_facts(kind, corrected, times.holding)
+    own_facts = list_own_facts(dates, corrected, times.holding)
     known = {fact.kind: fact for fact in own_facts}
-    fields = {field.name: field for field in kind.fields}
-    for place, dated in enumerate(kind.dates):
-        earlier_kinds = {other.fact for other in kind.dates[:place] if other.field != dated.field}
+    fields = {field.name: field for field in asked}
+    for place, dated in enumerate(dates):
+        earlier_kinds = {other.fact for other in dates[:place] if other.field != dated.field}
         field = fields.get(dated.field)
         is_answered = field is None or field.today or values.get(field.name)
         if not is_answered or (dated.outcomes and record.outcome not in dated.outcomes):

@@ -13,9 +13,9 @@ from services.intake.domain.case_records import (
 from services.intake.domain.cases import Case
 from services.intake.domain.deadlines.clocks import ClockCode
 from services.intake.domain.deadlines.facts import FactKind
-from services.intake.domain.deadlines.order import Step, place_after
 from services.intake.domain.dispatch import UNSENT, Dispatch, DispatchState
 from services.intake.domain.next_step import Status
+from services.intake.domain.step_order import Step, place_after
 from services.intake.handlers.case_records import Kind, Link, Notice, Recording, holding, values_of
 from services.intake.handlers.deadlines import clocks_of, timeline
 from services.intake.handlers.record_dates import Dated

@@ -8,8 +8,8 @@ from services.intake.domain.case_records import CaseRecord, Field, FieldType, Va
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.deadlines.clocks import ClockCode, ClockState, ClockView, is_over
 from services.intake.domain.deadlines.facts import WITH_THE_PANEL, FactKind
-from services.intake.domain.deadlines.order import Step
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
+from services.intake.domain.step_order import Step
 from services.intake.handlers.case_records import Kind, Recording
 from services.intake.handlers.deadlines import (
     all_clocks_of,

@@ -9,7 +9,7 @@ from typing import Any
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
 from services.intake.domain.deadlines.facts import FactKind
-from services.intake.domain.deadlines.order import Step
+from services.intake.domain.step_order import Step
 from services.intake.handlers.case_records import TO, Kind, Notice, Recording
 from services.intake.handlers.doubted_children import list_offered_labels
 from services.intake.handlers.record_dates import Dated

@@ -11,10 +11,10 @@ from services.intake.domain.case_records import (
 )
 from services.intake.domain.deadlines.due_dates import earliest_publication
 from services.intake.domain.deadlines.facts import FactKind
-from services.intake.domain.deadlines.order import Step, list_earlier_steps
 from services.intake.domain.documents.accepted import EditionNote, EditionState
 from services.intake.domain.next_step import Status
 from services.intake.domain.publication import PUBLISHED_AS, Outcome, Publication
+from services.intake.domain.step_order import Step, list_earlier_steps
 from services.intake.handlers.case_records import Kind, Link, Recording, holding, values_of
 from services.intake.handlers.deadlines import timeline
 from services.intake.handlers.record_dates import Dated

@@ -13,10 +13,10 @@ from services.intake.domain.case_records import (
 )
 from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.deadlines.history import CaseStep, Done, was_done
-from services.intake.domain.deadlines.order import Step
 from services.intake.domain.dispatch import Dispatch, DispatchState
 from services.intake.domain.next_step import Status
 from services.intake.domain.requests.asking import AgencyRequest
+from services.intake.domain.step_order import Step
 from services.intake.handlers.case_records import Kind, Recording, holding, list_versions, values_of
 from services.intake.handlers.deadlines import timeline
 from services.intake.handlers.national import is_national, linked, pool

@@ -8,7 +8,7 @@ from services.intake.domain.deadlines import clocks
 from services.intake.domain.deadlines.clocks import ClockCode, ClockState, explain, reckon
 from services.intake.domain.deadlines.due_dates import RuleSet
 from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline
-from services.intake.domain.deadlines.order import check_fact
+from services.intake.domain.step_order import check_fact
 from shared.adapters import holidays_govuk
 from shared.domain.calendar import Holiday
 from shared.domain.errors import Conflict, Invalid

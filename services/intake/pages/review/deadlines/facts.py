@@ -9,8 +9,8 @@ from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.domain.case_records import WrongFields
 from services.intake.domain.deadlines.facts import FactKind, Timeline
-from services.intake.domain.deadlines.order import is_time_needed
 from services.intake.domain.start.notification_form import AWARENESS as WHO_AND_HOW
+from services.intake.domain.step_order import is_time_needed
 from services.intake.front import Front, actor, is_case_staff
 from services.intake.handlers import deadlines
 from services.intake.handlers.case_records import Recording, add_record

@@ -7,7 +7,7 @@ from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.domain.case_records import Field, FieldType, Values, WrongFields
 from services.intake.domain.deadlines.facts import FactKind
-from services.intake.domain.deadlines.order import check_fact
+from services.intake.domain.step_order import check_fact
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.deadlines import NewFact, record_fact, timeline

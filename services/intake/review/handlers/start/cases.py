@@ -14,7 +14,7 @@ from services.intake.domain.cases import (
 )
 from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.deadlines.history import CaseStep, Done, was_done
-from services.intake.domain.deadlines.order import check_order, list_earlier_steps, place_after
+from services.intake.domain.step_order import check_order, list_earlier_steps, place_after
 from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import Recording, holding
 from services.intake.handlers.deadlines import (

@@ -8,7 +8,7 @@ from services.intake.domain.deadlines.facts import (
     FactKind,
     Timeline,
 )
-from services.intake.domain.deadlines.order import Step, find_needed
+from services.intake.domain.step_order import Step, find_needed
 from services.intake.handlers.case_records import Recording, values_of
 from services.intake.handlers.deadlines import load_all_facts
 from services.intake.review.handlers.taking_back.entries import Entry

@@ -84,7 +84,7 @@ def _list_facts_of(
     record: CaseRecord, kind: Kind, facts: Sequence[ClockFact], at: Recording
 ) -> list[ClockFact]:
     """Return what the newest version of a record added, and its taking back of outdated facts."""
-    of_any_version = list_own_facts(kind, list_versions(record, at.uow), facts)
+    of_any_version = list_own_facts(kind.dates, list_versions(record, at.uow), facts)
     own = [fact for fact in of_any_version if fact.recorded_at >= record.recorded_at]
     earlier = {fact.id for fact in of_any_version if fact not in own}
     outdating = [
