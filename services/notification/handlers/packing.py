@@ -30,8 +30,12 @@ from services.notification.domain.records import (
     PanelEdition,
     ProvedDocument,
 )
-from services.notification.handlers.holding import awaits_new_signature, settle_packs
-from services.notification.handlers.practice_packs import forget_delivery
+from services.notification.handlers.holding import (
+    awaits_new_signature,
+    settle_packs,
+    stop_deliveries,
+)
+from services.notification.handlers.practice_packs import forget_delivery, set_aside
 from services.notification.handlers.references import open_reference, seal_reference
 from services.notification.handlers.telling import people_with, say_settled, tell, tell_all
 from services.notification.pack.pack_content import PackParts, build_content
@@ -193,13 +197,16 @@ def queue_complete(packer: Packer) -> int:
 
     Assembly is a delivery to ourselves: what fails is tried again with growing pauses and then
     waits for a person, and never keeps other packs back. A pack that was made for a mailbox is made
-    again when there is none any more, and the other way round. So is one that was made on a
-    practice site which has gone live.
+    again when there is none any more, and the other way round. One that was made on a
+    practice site which has gone live may be made up, so it waits for the manager's word.
     """
     queued = 0
     with packer.units() as uow:
         for pack in uow.find(Pack, state=PackState.READY):
-            if pack.by_mail != packer.by_mail or has_practice_mark(pack) != packer.rehearsal:
+            if has_practice_mark(pack) and not packer.rehearsal:
+                stop_deliveries(pack, "out-of-date", uow)
+                uow.save(set_aside(replace(pack, rehearsed=True), uow))
+            elif pack.by_mail != packer.by_mail or has_practice_mark(pack) != packer.rehearsal:
                 uow.save(unsealed(pack))
         for pack in uow.find(Pack, state=PackState.WAITING):
             if _ready(pack, uow) is None:
@@ -457,11 +464,14 @@ def sendable(pack_id_: str, units: UnitOfWorkFactory, *, rehearsal: bool = False
     """The pack: sent, received, or ready and whole.
 
     A ready pack goes back to waiting if it holds an annex which was withdrawn or redone since, or
-    if its practice mark is wrong for this site. Raises Unavailable ``pack-annexes-changed`` then,
+    if it lacks the mark of a practice site. Raises Unavailable ``pack-annexes-changed`` then,
     and Conflict ``pack-held`` for one held back, also when the Panel had it before that.
     """
     with units() as uow:
         pack = uow.get(Pack, pack_id_)
+        if pack.state is PackState.READY and has_practice_mark(pack) and not rehearsal:
+            # ``queue_complete`` is about to set it aside.
+            raise Unavailable("pack-annexes-changed", "This pack was made for practice.")
         is_for_this_site = has_practice_mark(pack) == rehearsal
         if pack.state is PackState.READY and not (is_for_this_site and still_whole(pack, uow)):
             pack = unsealed(pack)

@@ -77,7 +77,7 @@ def test_the_real_secretariat_cannot_take_a_rehearsed_pack(room: Room):
     assert ask(live, f"/packs/{pack}/collected", "per-other", Role.PANEL) == 409
 
 
-def test_a_waiting_pack_leaves_by_itself_without_the_mark(room: Room):
+def test_a_pack_that_was_waiting_leaves_on_her_word_without_the_mark(room: Room):
     """It was sealed on the practice site, whose mail was failing."""
     practice = MailSite(room, room.mail, rehearsal=True).people()
     practice.approve("doc-r")
@@ -85,7 +85,12 @@ def test_a_waiting_pack_leaves_by_itself_without_the_mark(room: Room):
     practice.announce()
     practice.turn(1)
     assert room.pack().state == "ready"
-    MailSite(room, room.mail).turn()
+    live = MailSite(room, room.mail)
+    live.turn()
+    assert list_covers(room) == []
+    assert len(room.sent("panel.pack-rehearsed")) == 1
+    assert ask(live, f"{PAGE}/send") == 204
+    live.turn()
     assert [MARK in cover for cover in list_covers(room)] == [False]
 
 
