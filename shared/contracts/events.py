@@ -367,12 +367,14 @@ _event(
 )
 # Drafted: a version opened for signature, or its seats or signatories changed; `signatures` holds
 # the cover and no signature. Completed: every seat has signed one version. In both,
-# `sin_reference` is `_in-cover`: the reference is in the sealed cover.
+# `sin_reference` is `_in-cover`: the reference is in the sealed cover. Version 2 of
+# `decision.completed` has `sent_at`: the pack has gone another way already.
 for _of_a_pack in ("pack.drafted", "decision.completed"):
     _event(
         _of_a_pack,
         "intake",
         ("notification.work",),
+        {"sent_at": _instant()} if _of_a_pack == "decision.completed" else None,
         decision=_id(),
         version=_count(),
         object=_id(),

@@ -97,19 +97,47 @@ def check_order(field: str, when: date | datetime, steps: Iterable[Step]) -> Non
     for step in sorted(steps, key=lambda step: step.at, reverse=True):
         step_day = local_date(step.at)
         minute = step.at.replace(second=0, microsecond=0)  # People type a time to the minute.
-        called = step.called[0].lower() + step.called[1:]
         if day < step_day:
-            wrong = f"{in_words(day)} cannot be before {in_words(step_day)} ({called})"
+            wrong = f"{in_words(day)} cannot be before {in_words(step_day)}"
         elif isinstance(when, datetime) and not step.is_day_only and when < minute:
-            given, earlier = (f"{at.astimezone(LONDON):%H:%M}" for at in (when, minute))
-            wrong = (
-                f"{given} on {in_words(day)} cannot be before {earlier} that day ({called}). "
-                "Enter the time"
-            )
+            wrong = f"Enter a time on {in_words(day)} that is not before {_in_clock_time(minute)}"
         else:
             continue
-        link = f"If the other date is wrong, correct it: {step.called}"
-        raise WrongFields({field: wrong, step.address: link})
+        raise _refuse(field, wrong, step)
+
+
+def list_later_steps(fact: ClockFact, times: Timeline) -> list[Step]:
+    """Return the steps on record that follow this fact, and must go on following it."""
+    with_fact = Timeline(tuple(sorted({fact, *times.holding}, key=lambda one: one.happened_at)))
+    return [
+        Step.of(other)
+        for other in times.holding
+        if other.happened_at >= fact.happened_at
+        and Step.of(fact) in list_earlier_steps(other.kind, other.evidence, with_fact)
+    ]
+
+
+def check_not_after(field: str, when: datetime, steps: Iterable[Step]) -> None:
+    """Raise WrongFields, naming the earliest of these steps that a corrected date would follow."""
+    for step in sorted(steps, key=lambda step: step.at):
+        day, step_day = local_date(when), local_date(step.at)
+        if day > step_day:
+            wrong = f"{in_words(day)} cannot be after {in_words(step_day)}"
+        elif not step.is_day_only and when.replace(second=0, microsecond=0) > step.at:
+            wrong = f"{_in_clock_time(when)} cannot be after {_in_clock_time(step.at)} that day"
+        else:
+            continue
+        raise _refuse(field, wrong, step)
+
+
+def _in_clock_time(instant: datetime) -> str:
+    return f"{instant.astimezone(LONDON):%H:%M}"
+
+
+def _refuse(field: str, wrong: str, step: Step) -> WrongFields:
+    called = step.called[0].lower() + step.called[1:]
+    link = f"If the other date is wrong, correct it: {step.called}"
+    return WrongFields({field: f"{wrong} ({called})", step.address: link})
 
 
 def check_fact(
@@ -144,8 +172,12 @@ def _check_earlier_steps(kind: FactKind, happened_at: datetime, times: Timeline)
         raise Invalid("fact-before-start", f"Record the earlier step first: {missing}.")
     if kind is _F.CASE_CLOSED:
         return  # Its record has checked it. A corrected day need not follow what came afterwards.
+    # A second notification corrects the first, which was sent before the case closed.
+    replaced, closed = times.fact(kind), times.fact(_F.CASE_CLOSED)
     try:
         check_order("happened", happened_at, list_earlier_steps(kind, "", times))
+        if kind is _F.SIN_SENT and replaced and closed and not times.withdrawal():
+            check_not_after("happened", happened_at, [Step.of(closed)])
     except WrongFields as error:
         error.code = "fact-before-start"
         raise

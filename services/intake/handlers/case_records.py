@@ -255,6 +255,8 @@ def add_record(
     )
     is_correction = earlier and not (kind.is_new_step and kind.is_new_step(record, at))
     corrected = list_versions(earlier[-1], at.uow) if is_correction and kind.dates else []
+    if corrected and _is_sent_again(kind, values, corrected[0], at):
+        return corrected[0]
     changes = check_dates(kind.dates, kind.fields, record, values, corrected, at)
     for one in earlier:
         at.uow.save(replace(one, holds=False))
@@ -272,6 +274,19 @@ def add_record(
     _log(record, at.desk)
     _tell(kind.tells, record, at.uow, at.desk)
     return record
+
+
+def _is_sent_again(kind: Kind, values: Values, earlier: CaseRecord, at: Recording) -> bool:
+    """Return whether these answers only repeat when something happened, as a second press does.
+
+    Kept twice, the first would count again when the second is taken back.
+    """
+    past = {field.name for field in kind.fields if not field.ahead}
+    says_when = any(
+        dated.fact and dated.field in past and values[dated.field] and dated.applies_to(earlier)
+        for dated in kind.dates
+    )
+    return says_when and values_of([earlier], at.desk) == [values]
 
 
 def move_answers(kind: Kind, old: str, new: str, at: Recording) -> None:

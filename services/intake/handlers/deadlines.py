@@ -103,13 +103,25 @@ def take_back_fact(fact: ClockFact, reason: str, *, by: str, uow: UnitOfWork, de
 
 
 def record_fact(case: str, given: NewFact, *, by: str, uow: UnitOfWork, desk: Desk) -> ClockFact:
-    """Append a fact and reckon the case's clocks again.
+    """Append a fact and reckon the case's clocks again. A second press records nothing.
 
     Raises as ``check_fact`` and ``open_case_record`` do.
     """
     fact = make_fact(case, given, by, uow, desk)
+    # Lockgate adds that the partners are told as soon as a notification is recorded.
+    earlier = [one for one in load_facts(case, uow) if one.kind is not FactKind.PARTNERS_TOLD]
+    if earlier and _says_the_same(earlier[-1], fact, desk):
+        return open_reference(earlier[-1], desk)
     keep_fact(seal_reference(fact, desk), uow=uow, desk=desk)
     return fact
+
+
+def _says_the_same(stored: ClockFact, new: ClockFact, desk: Desk) -> bool:
+    if (stored.kind, stored.happened_at) != (new.kind, new.happened_at):
+        return False
+    reasons = {desk.open_text(new.case, REASON, fact.sealed_reason) for fact in (stored, new)}
+    is_same_evidence = open_reference(stored, desk).evidence == new.evidence
+    return is_same_evidence and stored.forecast_on == new.forecast_on and len(reasons) == 1
 
 
 def make_fact(case: str, given: NewFact, by: str, uow: UnitOfWork, desk: Desk) -> ClockFact:

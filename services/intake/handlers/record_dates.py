@@ -13,8 +13,10 @@ from services.intake.domain.deadlines.facts import (
 )
 from services.intake.domain.step_order import (
     Step,
+    check_not_after,
     check_order,
     list_earlier_steps,
+    list_later_steps,
     place_after,
 )
 from services.intake.handlers.deadlines import (
@@ -47,6 +49,10 @@ class Dated:
     outcomes: tuple[str, ...] = ()
     """If given, only a record with one of these outcomes says so."""
     follows: Callable[[Values, Recording], Iterable[Step]] | None = None
+
+    def applies_to(self, record: CaseRecord) -> bool:
+        """Return whether the record's outcome is one that says so."""
+        return not self.outcomes or record.outcome in self.outcomes
 
 
 def place_on_day(day: date, recorded_at: datetime) -> datetime:
@@ -97,14 +103,18 @@ def check_dates(
         earlier_kinds = {other.fact for other in dates[:place] if other.field != dated.field}
         field = fields.get(dated.field)
         is_answered = field is None or field.today or values.get(field.name)
-        if not is_answered or (dated.outcomes and record.outcome not in dated.outcomes):
+        if not is_answered or not dated.applies_to(record):
             continue
         before = known.pop(dated.fact, None) if dated.fact else None
         steps = _list_steps(dated, record, before, times)
         steps += dated.follows(values, at) if dated.follows else ()
         when = _check_date(field, values, record, before, steps)
-        if when and before and field and field.type is FieldType.DAY and not field.ahead:
-            _check_not_after_first_record(field, when, before, corrected)
+        if when and before and field and not field.ahead:
+            if field.type is FieldType.DAY:
+                _check_not_after_first_record(field, when, before, corrected)
+            # The record's own later dates are checked against the new one by their declarations.
+            others = Timeline(tuple(fact for fact in times.holding if fact not in own_facts))
+            check_not_after(field.name, when, list_later_steps(before, others))
         if dated.fact is None or when is None:
             continue
         # What one record dates on the same day stays in the order of its declaration.

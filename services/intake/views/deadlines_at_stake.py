@@ -24,6 +24,7 @@ _ENDED_BY: dict[ClockCode, tuple[FactKind, ...]] = {
     ),
     ClockCode.C15: BREACH_ENDS,
 }
+_ENDED_BY[ClockCode.C5] += (FactKind.AWARE,)  # A later awareness needs a new notification.
 
 
 @dataclass(frozen=True, slots=True)

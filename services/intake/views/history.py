@@ -13,6 +13,7 @@ from services.intake.domain.deadlines.facts import (
 )
 from services.intake.handlers.case_records import Recording, holding, values_of
 from services.intake.handlers.deadlines import REASON
+from services.intake.review.handlers.publication.publishing import COPIES
 from services.intake.review.handlers.taking_back.entries import (
     Entry,
     explain_why_it_stands,
@@ -88,6 +89,10 @@ def load_history(facts: Sequence[ClockFact], at: Recording) -> History:
     entry_of = {
         fact.id: entry.id for entry in entries if entry.holds for fact in _list_shown_facts(entry)
     }
+    # The copies' date comes from their notices, and the record only says that those went.
+    if copied := times.fact(FactKind.COPIES_SENT):
+        for record in holding(COPIES, at.case, at.uow)[-1:]:
+            entry_of[copied.id] = record.id
     for place, row in enumerate(dates):
         change = find_change_address(row.fact, times, at.uow) if row.holds else ""
         link = "" if row.taken_back else links.get(entry_of.get(row.fact.id, ""), "")
@@ -119,4 +124,8 @@ def _list_takings_back(facts: Sequence[ClockFact], at: Recording) -> dict[str, T
     notes = [fact for fact in facts if fact.kind is FactKind.TAKEN_BACK and fact.id not in untrue]
     sealed = [note.sealed_reason or b"" for note in notes]
     reasons = at.desk.open_texts(at.case, REASON, sealed) if notes else []
-    return {note.evidence: TakingBack(note, why) for note, why in zip(notes, reasons, strict=True)}
+    # Each begins with a sentence that names the fact, which its row has said already.
+    return {
+        note.evidence: TakingBack(note, why.partition(". ")[2])
+        for note, why in zip(notes, reasons, strict=True)
+    }

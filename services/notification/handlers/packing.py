@@ -29,6 +29,7 @@ from services.notification.domain.records import (
     PackState,
     PanelEdition,
     ProvedDocument,
+    Way,
 )
 from services.notification.handlers.holding import (
     awaits_new_signature,
@@ -87,7 +88,7 @@ def on_decision_completed(event: Event, uow: UnitOfWork, *, vault: Vault, clock:
         if known.signatures == body["signatures"] or not awaits_new_signature(known, uow):
             return
         signed_anew = replace(known, signatures=body["signatures"], created_at=event.occurred_at)
-        uow.save(forget_delivery(signed_anew))
+        uow.save(_note_if_sent(forget_delivery(signed_anew), event))
         settle_packs(event, uow, vault=vault, clock=clock)
         return
     pack = Pack(
@@ -103,8 +104,16 @@ def on_decision_completed(event: Event, uow: UnitOfWork, *, vault: Vault, clock:
         state=PackState.WAITING,
         created_at=event.occurred_at,
     )
-    uow.add(seal_reference(pack, vault))
+    uow.add(seal_reference(_note_if_sent(pack, event), vault))
     settle_packs(event, uow, vault=vault, clock=clock)
+
+
+def _note_if_sent(pack: Pack, completed: Event) -> Pack:
+    """A pack that went another way is never waiting, not even until a later event says so."""
+    if "sent_at" not in completed.body:
+        return pack
+    sent_at = datetime.fromisoformat(completed.body["sent_at"])
+    return replace(pack, state=PackState.SENT, way=Way.OTHER, sent_at=sent_at)
 
 
 def on_edition_proved(event: Event, uow: UnitOfWork) -> None:

@@ -108,7 +108,7 @@ class MailSite(Site):
             editions=[proof["edition"]],
         )  # fmt: skip
 
-    def announce(self, event: str = "decision.completed", **changes: object) -> None:
+    def announce(self, event: str = "decision.completed", *, sent_at="", **changes: object) -> None:
         """A decision whose rapid review is a document: drafted, or signed by four with a dissent."""
         room, actor = self.room, Actor("intake", "sign")
         content = canonical({**DECISION, "rapid_review": "", "review_document": "doc-r", **changes})
@@ -123,7 +123,7 @@ class MailSite(Site):
         room.hear(
             event, decision="dec-1", version=1, object="dec-1.1", signatures=event,
             content_hash=sha256(content).hexdigest(), sin_reference="SIN-2026-1",
-            annexes=["doc-r", "doc-h"],
+            annexes=["doc-r", "doc-h"], **({"sent_at": sent_at} if sent_at else {}),
         )  # fmt: skip
 
     def sign(self, **changes: object) -> None:

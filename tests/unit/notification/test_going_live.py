@@ -184,3 +184,14 @@ def test_a_pack_that_did_not_go_another_way_waits_for_the_manager(room: Room, is
     assert ask(site, f"{PAGE}/send") == 204
     site.turn()
     assert len(list_covers(room)) == 1
+
+
+def test_a_pack_that_went_another_way_before_it_was_complete_is_never_sent(room: Room):
+    """It was on hold when the manager posted it."""
+    site = MailSite(room, room.mail).people()
+    site.approve("doc-r")
+    site.approve("doc-h")
+    site.announce(sent_at=room.clock.now().isoformat())
+    site.turn()
+    assert list_covers(room) == []
+    assert "it went another way" in site.client("per-manager").get(PAGE).text

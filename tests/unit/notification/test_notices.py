@@ -136,7 +136,7 @@ def test_what_cannot_be_sent_goes_another_way(posting, server, mailboxes, refusa
 
     form = {"notices": made.id, "way": "post"}
     early = manager.tries("sent-another-way", form | boxes("sent_at", manager.now.replace(hour=1)))
-    assert "after the notice was written" in summary(early)["sent_at"]
+    assert "not before 09:00 (the notice was written)" in summary(early)["sent_at"]
     manager.sends("sent-another-way", form | boxes("sent_at", manager.now))
     server.answers.clear()
     at.passes(1, 4000)

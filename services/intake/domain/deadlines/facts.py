@@ -141,6 +141,7 @@ _TIME_OPTIONAL = frozenset(
         FactKind.REVIEW_LATE_REASON,
         FactKind.DELAY_NOTICE,
         FactKind.LCSPR_PUBLISHED,
+        FactKind.COPIES_SENT,
     }
 )
 

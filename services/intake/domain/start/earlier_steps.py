@@ -89,6 +89,13 @@ def _list_needed(stage: str, given: set[str], *, is_correction: bool) -> set[str
     return needed
 
 
+def _find_later_date(name: str, days: dict[str, date]) -> str:
+    """Return the latest step that this one must follow, and that has a later date; else nothing."""
+    follows = list(days) if STEPS[name].fact is _F.CASE_CLOSED else [STEPS[name].follows]
+    later = [other for other in follows if days.get(other, date.min) > days[name]]
+    return max(later, key=lambda other: days[other], default="")
+
+
 def check_steps(values: Values, *, is_correction: bool = False) -> None:
     """Raises WrongFields unless the dates fit the stage and each other.
 
@@ -102,8 +109,11 @@ def check_steps(values: Values, *, is_correction: bool = False) -> None:
             errors |= {name: f"{step.label}: enter the date"} if name in needed else {}
         elif list(STAGES).index(step.stage) > list(STAGES).index(stage):
             errors[name] = f"{step.label}: leave this empty, or choose a later stage"
-        elif days[name] < days.get(step.follows, date.min):
-            errors[name] = f"{step.label}: this cannot be before {in_words(days[step.follows])}"
+        elif earlier := _find_later_date(name, days):
+            errors[name] = (
+                f"{step.label}: {in_words(days[name])} cannot be before {in_words(days[earlier])} "
+                f"({STEPS[earlier].label[0].lower()}{STEPS[earlier].label[1:]})"
+            )
     if values["reference"] or "reference" in needed:
         try:
             check_sin_reference(values["reference"])

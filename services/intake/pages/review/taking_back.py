@@ -8,6 +8,7 @@ from flask import Blueprint, flash, redirect, render_template, request
 from services.intake.domain.case_records import TAKEN_BACK, Field, FieldType, WrongFields
 from services.intake.domain.cases import Case
 from services.intake.domain.deadlines.clocks import headline
+from services.intake.domain.deadlines.facts import Timeline
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording, add_record, check_open, values_of
 from services.intake.handlers.deadlines import load_all_facts, open_reference, reckoned
@@ -66,6 +67,7 @@ def _render_page(front: Front, case: str, entry_id: str, form: Form) -> Any:
             return redirect(history, 303)
         shown = {
             "obstacles": find_obstacles(entry, at),
+            "has_earlier": _has_earlier_version(entry, at),
             "changes": _list_changes(entry, at),
             "recorder": front.staff.person_names({entry.recorded_by}, uow).get(entry.recorded_by),
             **_load_answers(entry, at),
@@ -83,6 +85,15 @@ def _render_page(front: Front, case: str, entry_id: str, form: Form) -> Any:
         **shown,
     )
     return page, 422 if form.errors else 200
+
+
+def _has_earlier_version(entry: Entry, at: Recording) -> bool:
+    """Return whether something that the entry replaced would count again."""
+    if entry.record:
+        return bool(entry.record.replaces)
+    facts = load_all_facts(at.case, at.uow)
+    revived = set(Timeline.of(list_facts_without(entry, facts)).holding)
+    return bool(revived - set(Timeline.of(facts).holding))
 
 
 def _load_answers(entry: Entry, at: Recording) -> dict[str, Any]:

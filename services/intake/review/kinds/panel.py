@@ -3,13 +3,15 @@
 from dataclasses import replace
 from datetime import datetime
 
-from services.intake.domain.case_records import Field, FieldType, Values, WrongFields
+from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
 from services.intake.domain.deadlines.facts import FactKind
-from services.intake.domain.decision.decisions import Decision, DecisionState
+from services.intake.domain.decision.decisions import Decision, DecisionState, unsigned
 from services.intake.handlers.case_records import Kind, Recording
 from services.intake.handlers.deadlines import timeline
 from services.intake.handlers.record_dates import Dated
+from services.intake.review.handlers.decision.completing import settle_cover
 from services.intake.review.handlers.panel.pack_sent import note_pack, take_back_note
+from services.intake.review.handlers.seats import seats_of, signatures_on
 from services.intake.review.kinds.correspondence import HOW_SENT
 from shared.domain.access.policy import Action
 from shared.domain.calendar import LONDON, in_words, local_date
@@ -37,11 +39,26 @@ _NOTE = Field("note", "Note", FieldType.TEXT, hint="For example, who sent it and
 
 
 def _find_signing(at: Recording) -> datetime | None:
-    """Return when the partners first completed a decision here."""
-    signed = at.uow.find(Decision, case=at.case, state=DecisionState.COMPLETE)
-    return min(
-        (decision.completed_at for decision in signed if decision.completed_at), default=None
-    )
+    """Return when the partners first finished signing a decision here, on hold or not."""
+    completed = at.uow.find(Decision, case=at.case, state=DecisionState.COMPLETE)
+    times = [decision.completed_at for decision in completed if decision.completed_at]
+    for decision in at.uow.find(Decision, case=at.case, state=DecisionState.OPEN):
+        signatures = signatures_on(decision, at.uow)
+        if not unsigned(seats_of(at.case, at.uow), signatures):
+            times.append(max(signature.signed_at for signature in signatures))
+    return min(times, default=None)
+
+
+def _is_about_another_pack(record: CaseRecord, at: Recording) -> bool:
+    """Return whether a decision was made since the record that this one replaces."""
+    replaced = at.uow.get(CaseRecord, record.replaces)
+    decisions = at.uow.find(Decision, case=at.case)
+    return any(decision.made_at > replaced.recorded_at for decision in decisions)
+
+
+def _note_sending(_record: CaseRecord, values: Values, at: Recording) -> None:
+    settle_cover(at.case, "", at.uow, at.desk)  # A hold no longer keeps a signed decision open.
+    note_pack(at.case, values["sent_at"], at.uow)
 
 
 def _ask_how_sent(at: Recording) -> tuple[Field, ...]:
@@ -85,9 +102,10 @@ KINDS = (
         dates=(Dated(FactKind.PANEL_SENT, "sent_at"),),
         asks=_ask_how_sent,
         check=_warn_if_before_signing,
+        is_new_step=_is_about_another_pack,
         taken_back=take_back_note,
         barred=_not_notified,
-        then=lambda _record, values, at: note_pack(at.case, values["sent_at"], at.uow),
+        then=_note_sending,
     ),
     Kind(
         "pack-acknowledged",
@@ -109,6 +127,7 @@ KINDS = (
         done="The acknowledgement has been recorded.",
         dates=(Dated(FactKind.PANEL_RECEIVED, "acknowledged_at"),),
         needs="pack-sent",
+        is_new_step=_is_about_another_pack,
         taken_back=take_back_note,
         barred=_not_sent,
         then=lambda record, values, at: note_pack(

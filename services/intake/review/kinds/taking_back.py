@@ -67,15 +67,17 @@ def find_obstacles(entry: Entry, at: Recording) -> dict[str, str]:
     """Return why an entry cannot be taken back now, as errors of the form. Empty if it can."""
     if why := explain_why_it_stands(entry, list_managers(at), at):
         return {ENTRY.name: f"This cannot be taken back. {why}"}
-    dependents = list_dependents(entry, list_entries(at), at)
+    entries = list_entries(at)
+    dependents = list_dependents(entry, entries, at)
     if not dependents:
         return {}
     latest = dependents[0]
     called = f"{latest.called}, {in_words(local_date(latest.at))}"
-    return {
-        ENTRY.name: f"This cannot be taken back while a later entry depends on it: {called}",
-        latest.address: "See that entry in History",
-    }
+    wrong = f"This cannot be taken back while a later entry depends on it: {called}"
+    other = find_entry(latest.address.partition("#")[2], entries)
+    if other is None or explain_why_it_stands(other, list_managers(at), at):
+        wrong += ". That entry stands, so this one can only be changed"
+    return {ENTRY.name: wrong, latest.address: "See that entry in History"}
 
 
 def _check(values: Values, at: Recording) -> None:

@@ -10,8 +10,8 @@ EMAILS = {
         "/cases",
     ),
     "draft-handed-in": Words(
-        "A draft report has been uploaded",
-        "The draft now needs to be redacted and approved.",
+        "A version of the report has been uploaded",
+        "It now needs to be redacted and approved.",
         "/cases",
     ),
     "fact-check-asked": Words(

@@ -8,8 +8,9 @@ import pytest
 from services.intake.domain.deadlines import due_dates
 from services.intake.domain.decision.decisions import Decision, DecisionState
 from services.intake.domain.dispatch import Dispatch
+from services.intake.review.handlers.panel.pack_hold import set_hold
 from shared.domain.access.policy import Role
-from tests.builders.intake.brought_in import NOTIFIED, bring_in, refer
+from tests.builders.intake.brought_in import FINISHED, NOTIFIED, bring_in, refer
 from tests.builders.intake.case_start import THRESHOLD, Manager, boxes, summary
 from tests.builders.intake.clocks import ENGLAND
 from tests.builders.intake.information_requests import HER, TRIAL, Answering
@@ -249,3 +250,56 @@ def test_the_date_of_awareness_begins_as_the_referral_has_it(site):
     manager.browser.send(f"/cases/{case}/take-on", {}, of="/cases")
     (form,) = lxml.html.fromstring(manager.reads("facts/aware")).xpath("//main//form")
     assert (form.fields["happened-day"], form.fields["happened-time"]) == ("26", "14:30")
+
+
+def test_a_signed_pack_on_hold_that_went_another_way_is_not_sent_again(site, manager):
+    """The decision is complete, and its pack is known as sent from the start."""
+    version = site.open_for_signature(manager.case)
+    with site.unit() as uow:
+        set_hold(version.decision, held=True, by=MANAGER, **site.ports(uow))
+    sent = {"way": "post", **boxes("sent_at", manager.now)}
+    site.clock.move(days=1)
+    for person in (LA, ICB, POLICE):
+        site.sign(version, person)
+    assert "before_signing" in summary(manager.tries("pack-sent", sent))
+    manager.sends("pack-sent", sent | {"before_signing": "yes"})
+    assert "on hold" not in manager.reads()
+    assert manager.clocks()["C10"]["state"] == "running"
+    assert [bool(one.body["sent_at"]) for one in site.events("decision.completed")] == [True]
+    assert take_back(manager, "Pack sent").location.endswith("/pack")
+
+
+def test_a_form_that_is_sent_twice_is_taken_back_once(site):
+    """The second press records nothing."""
+    manager = Manager(site, site.open_case())
+    manager.sends("facts/aware", boxes("happened", manager.now))
+    today = boxes("happened", manager.now)
+    for page, form, called, code in (
+        ("threshold", {**THRESHOLD, "met": "no"}, "Threshold not met", "C1"),
+        ("facts/sin-sent", {"reference": "SIN-1", **today}, "Notification sent", "C1"),
+        ("pack-sent", {"way": "post", **boxes("sent_at", manager.now)}, "Pack sent", "C5"),
+    ):
+        if page == "pack-sent":
+            manager.sends("facts/sin-sent", {"reference": "SIN-1", **today})
+        manager.sends(page, form)
+        manager.sends(page, form)
+        take_back(manager, called)
+        assert manager.clocks()[code]["state"] == "running", page
+
+
+def test_a_changed_date_cannot_pass_a_step_that_follows_it(site, manager):
+    """A later awareness is still news when it is recorded as that, and not as a change."""
+    site.clock.move(days=2)
+    later = {"reason": "A slip", **boxes("happened", manager.now)}
+    assert "cannot be after" in summary(manager.tries("facts/aware?change=yes", later))["happened"]
+    manager.sends("closing", {"state": "closed", "reason": "Done"})
+    site.clock.move(days=2)
+    notified = {"reference": "SIN-1", "sent_at": manager.now.isoformat()}
+    refused = manager.browser.api("POST", f"/cases/{manager.case}/notification", json=notified)
+    assert "(case closed)" in refused.json["detail"]
+
+
+def test_a_case_that_is_brought_in_does_not_end_before_its_last_step(site):
+    """The refusal has both dates."""
+    refused = bring_in(site.browser(MANAGER, Role.MANAGER), FINISHED | {"closed_on": "2025-01-06"})
+    assert "6 January 2025 cannot be before Thursday 1 May 2025" in refused.json["detail"]

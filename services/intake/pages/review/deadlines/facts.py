@@ -8,9 +8,9 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.domain.case_records import WrongFields
-from services.intake.domain.deadlines.facts import FactKind, Timeline
+from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline
 from services.intake.domain.start.notification_form import AWARENESS as WHO_AND_HOW
-from services.intake.domain.step_order import is_time_needed
+from services.intake.domain.step_order import check_not_after, is_time_needed, list_later_steps
 from services.intake.front import Front, actor, is_case_staff
 from services.intake.handlers import deadlines
 from services.intake.handlers.case_records import Recording, add_record
@@ -176,7 +176,10 @@ def _offer_awareness(front: Front, case: str) -> dict[str, str]:
 def _record(front: Front, case: str, kind: FactKind, typed: dict[str, str]) -> None:
     reason = typed.get("reason", "")
     with front.units() as uow:
-        at = _read_when(kind, typed, deadlines.timeline(case, uow))
+        times = deadlines.timeline(case, uow)
+        at = _read_when(kind, typed, times)
+        if "change" in request.args and (changed := times.fact(kind)):
+            _check_change(changed, at, times)
         ports: dict[str, Any] = {"by": actor(), "uow": uow, "desk": front.desk}
         if kind is FactKind.SIN_SENT:
             reference = typed.get("reference", "")
@@ -188,6 +191,17 @@ def _record(front: Front, case: str, kind: FactKind, typed: dict[str, str]) -> N
             given = deadlines.NewFact(kind, at, reason, forecast_on=forecast)
             deadlines.record_fact(case, given, **ports)
         uow.commit()
+
+
+def _check_change(fact: ClockFact, when: datetime, times: Timeline) -> None:
+    """Refuse a correction that would put the case's later steps out of force."""
+    try:
+        check_not_after("happened", when, list_later_steps(fact, times))
+    except WrongFields as error:
+        if fact.kind is not FactKind.AWARE:
+            raise
+        news = "If something new came to light, record that instead. The deadlines start again"
+        raise WrongFields(error.errors | {f"/cases/{fact.case}/facts/{fact.kind}": news}) from error
 
 
 def _read_when(kind: FactKind, typed: dict[str, str], times: Timeline) -> datetime:

@@ -106,22 +106,26 @@ def settle_differences(case: str, uow: UnitOfWork, desk: Desk) -> None:
 def complete_if_signed(decision_id: str, uow: UnitOfWork, desk: Desk) -> None:
     """Complete an open decision that every seat has signed, once its cover has been checked.
 
-    One that is on hold stays open, as it does while the notification and the register disagree.
+    One that is on hold stays open, as it does while the notification and the register disagree,
+    unless its pack has gone another way.
     """
     # Up to 0.7.0, removing a signer left his signature standing.
     lapse_signatures(uow.get(Decision, decision_id).case, uow, desk)
     decision = uow.get(Decision, decision_id)
-    if decision.held_at or list_differences(decision.case, uow, desk):
-        return
     signatures = signatures_on(decision, uow)
     if unsigned(seats_of(decision.case, uow), signatures) or not _is_cover_ready(
         decision.case, uow
     ):
         return
+    standing = [one for one in signatures if one.state is SignatureState.SIGNED]
+    signed_at = max(one.signed_at for one in standing)
+    sending = _find_noted_sending(decision.case, signed_at, uow)
+    if not sending and (decision.held_at or list_differences(decision.case, uow, desk)):
+        return
     version = uow.get(DecisionVersion, version_id(decision.id, decision.version))
     sin_reference(decision.case, uow)
-    now = desk.clock.now()
-    standing = [one for one in signatures if one.state is SignatureState.SIGNED]
+    # Whatever asks whether a pack has left looks for a sending after its decision's completion.
+    completed_at = signed_at if sending else desk.clock.now()
     sealed = _seal(decision, standing, uow, desk)
     facts: dict[str, str | int] = {
         "actor": "intake",
@@ -133,10 +137,21 @@ def complete_if_signed(decision_id: str, uow: UnitOfWork, desk: Desk) -> None:
     log_made_again(
         f"completed-{version.id}", "decision-completed", decision.case, facts, desk.vault
     )
-    uow.save(replace(decision, state=DecisionState.COMPLETE, completed_at=now, signatures=sealed))
-    _announce("decision.completed", decision, sealed, uow)
+    complete = replace(decision, state=DecisionState.COMPLETE, held_at=None, signatures=sealed)
+    uow.save(replace(complete, completed_at=completed_at))
+    sent = {"sent_at": sending.happened_at.isoformat()} if sending else {}
+    _announce("decision.completed", decision, sealed, uow, **sent)
     if not decision.is_correction:
-        _tell_the_clocks(version, max(one.signed_at for one in standing), uow, desk)
+        _tell_the_clocks(version, signed_at, uow, desk)
+
+
+def _find_noted_sending(case: str, signed_at: datetime, uow: UnitOfWork) -> ClockFact | None:
+    """Return the manager's word that the pack went another way, if given since the signing."""
+    for fact in reversed(load_facts(case, uow)):
+        is_noted = fact.kind is FactKind.PANEL_SENT and fact.evidence.startswith("rec-")
+        if is_noted and fact.recorded_at > signed_at:
+            return fact
+    return None
 
 
 def keep_sent_signatures(event: Event, uow: UnitOfWork, desk: Desk) -> None:
@@ -168,7 +183,7 @@ def announce_completed(decision: Decision, uow: UnitOfWork) -> None:
     _announce("decision.completed", decision, decision.signatures, uow)
 
 
-def _announce(event: str, decision: Decision, sealed: str, uow: UnitOfWork) -> None:
+def _announce(event: str, decision: Decision, sealed: str, uow: UnitOfWork, **more: str) -> None:
     version = uow.get(DecisionVersion, version_id(decision.id, decision.version))
     uow.emit(
         event,
@@ -182,6 +197,7 @@ def _announce(event: str, decision: Decision, sealed: str, uow: UnitOfWork) -> N
             "content_hash": decision.content_hash,
             "sin_reference": IN_COVER,
             "annexes": list(version.annexes),
+            **more,
         },
     )
 

@@ -27,6 +27,7 @@ from services.intake.handlers.deadlines import (
 )
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.record_dates import place_on_day
+from services.intake.handlers.thresholds import list_thresholds
 from services.intake.notices import send_notice
 from services.intake.people.records import CaseMembership
 from services.intake.review.handlers.start.opening import found_or_opened
@@ -231,6 +232,13 @@ def record_threshold(
     )
     check_order("decided_on", day, earlier_steps)
     when = place_after(place_on_day(day, now), earlier_steps)
+    for last in list_thresholds(case, uow)[-1:]:
+        fact = timeline(case, uow).fact(kind)
+        is_same_day = fact and fact.evidence == last.id and fact.day == day
+        if is_same_day and desk.vault.open_value(case, THRESHOLD, last.sealed) == canonical(
+            checked
+        ):
+            return last  # It is a second press.
     threshold = Threshold(
         id=new_id("thr"),
         case=case,
