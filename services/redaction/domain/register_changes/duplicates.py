@@ -10,6 +10,7 @@ from typing import Any
 
 from services.redaction.domain.register.entries import (
     Entry,
+    EntryKind,
     Register,
     check_labels,
     check_relatives,
@@ -26,10 +27,14 @@ from shared.domain.register_values import (
 )
 
 _PLAIN_LABELS = {"person": "Person 1", "place": "Place 1"}
+_LOOSE_DETAILS = "Other details"
 
 
 def copy_entries(kept: Register, offered: Register, reader_labels: Collection[str]) -> Register:
-    """Return ``kept`` with every detail of ``offered``. Doing it again changes nothing."""
+    """Return ``kept`` with every detail of ``offered``. Doing it again changes nothing.
+
+    ``reader_labels`` are those under which relatives read, or did.
+    """
     stored = json.loads(dump_register(kept))
     entries: list[dict[str, Any]] = stored["entries"]
     known = list_details(entries)
@@ -39,21 +44,39 @@ def copy_entries(kept: Register, offered: Register, reader_labels: Collection[st
         if not missing:
             continue
         same = [place for place, old in enumerate(kept.entries) if is_same_person(old, new)]
-        if same and _can_take(kept.entries[same[0]], entries[same[0]], missing):
+        if same and _can_take(kept.entries[same[0]], entries[same[0]], missing, reader_labels):
             for field, values in missing.items():
                 earlier = entries[same[0]].get(field, [])
                 entries[same[0]][field] = earlier + values if field in LISTED_FIELDS else values
             continue
-        # A name on two entries would have the officer asked who is meant, wherever it stands.
-        details = missing if same else select_missing_details(plain, set())
-        entries.append({"label": new.label, "kind": new.kind, "role": new.role, **details})
+        if same:
+            entries.append(_build_loose_entry(new, missing))
+        else:
+            details = select_missing_details(plain, set())
+            entries.append({"label": new.label, "kind": new.kind, "role": new.role, **details})
         _choose_label(entries, kept, reader_labels)
     return load_register(json.dumps(stored))
 
 
-def _can_take(old: Entry, plain: dict[str, Any], missing: dict[str, Any]) -> bool:
+def _can_take(
+    old: Entry, plain: dict[str, Any], missing: dict[str, Any], reader_labels: Collection[str]
+) -> bool:
     has_other_date = any(field in plain and field in missing for field in DATE_FIELDS)
-    return not old.keep_for and not has_other_date
+    # A relative reads the entry that has his label, even without a tick.
+    is_read = bool(old.keep_for) or old.label in reader_labels
+    would_show_name = bool(old.name_for) and "names" in missing
+    return not (is_read or would_show_name or has_other_date)
+
+
+def _build_loose_entry(new: Entry, missing: dict[str, Any]) -> dict[str, Any]:
+    """Return an entry for details that cannot join their owner's.
+
+    With a label or a role like his, it would tell readers of a second such person. It lacks the
+    name that he has, or the officer would be asked who is meant wherever that stands.
+    """
+    # Names, dates and addresses are looked for in more forms if they are a person's.
+    needs_kind = not missing.keys().isdisjoint(("names", "addresses", *DATE_FIELDS))
+    return {"label": _LOOSE_DETAILS, "kind": new.kind if needs_kind else EntryKind.OTHER, **missing}
 
 
 def _choose_label(
@@ -61,7 +84,8 @@ def _choose_label(
 ) -> None:
     """Give the last entry a free label: one like its own, if the register accepts that."""
     *others, entry = entries
-    taken = [*reader_labels, *(other["label"] for other in others)]
+    relatives = [audience.partition(":")[2] for audience in kept.relatives]
+    taken = [*reader_labels, *relatives, *(other["label"] for other in others)]
     entry["label"] = find_free_label(entry["label"], taken)
     try:
         register = load_register(json.dumps({"entries": entries}))

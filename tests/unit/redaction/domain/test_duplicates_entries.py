@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from services.redaction.domain.register.entries import load_register
 from services.redaction.domain.register_changes.duplicates import copy_entries
 
@@ -38,3 +40,12 @@ def test_no_entry_takes_a_readers_label_or_one_with_a_name():
     farm = {"label": "Doyle farm", "kind": "place", "addresses": [REFUGE]}
     entries = copy([MOTHER], [father, farm], readers={"Father"})
     assert [entry.label for entry in entries] == ["Mother", "Father 2", "Place 1"]
+
+
+@pytest.mark.parametrize("keep_for", [["FAMILY:Mother"], []])
+def test_a_readers_other_number_makes_no_second_parent(keep_for):
+    """She reads the entry with her label even without a tick, so the number stays off it."""
+    offered = MOTHER | {"phones": ["07700 900417"]}
+    mother, added = copy([MOTHER | {"keep_for": keep_for}], [offered], readers={"Mother"})
+    assert (mother.phones, added.phones, added.keep_for) == ((), ("07700 900417",), ())
+    assert (added.label, added.kind, added.role) == ("Other details", "other", "")

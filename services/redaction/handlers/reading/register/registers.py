@@ -155,7 +155,7 @@ def on_details_entered(
         def add_details(record: CaseRegister, reader: UnitOfWork) -> str | None:
             before = own_part(record, open_register(record, vault, actor).register)
             if offered.case:
-                after = copy_entries(before, offered, _list_reader_labels(case, before, reader))
+                after = copy_entries(before, offered, _list_reader_labels(case, reader))
             else:
                 after = merge_registers(before, offered)
             return None if after == before else dump_register(after)
@@ -180,10 +180,10 @@ def on_details_entered(
             )
 
 
-def _list_reader_labels(case: str, register: Register, uow: UnitOfWork) -> set[str]:
+def _list_reader_labels(case: str, uow: UnitOfWork) -> set[str]:
     """Return the labels under which relatives read, or did. They need not be on the register."""
     members = uow.find(MembershipFact, case=case)
-    audiences = {*register.relatives, *(member.audience for member in members)}
+    audiences = {member.audience for member in members}
     audiences.update(map(str, list_readers(case, uow)))
     return {audience.partition(":")[2] for audience in audiences}
 
