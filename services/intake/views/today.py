@@ -414,7 +414,8 @@ def _add_deadline(duty: Duty, at: Recording) -> Duty:
 
 def _list_requests(cases: CaseList) -> Iterator[CaseDuties]:
     uow = cases.uow
-    shown = agency_requests(subject().agency, uow=uow, desk=cases.desk)
+    listed = agency_requests(subject().agency, uow=uow, desk=cases.desk)
+    shown = [asked for asked in listed if asked.request.state is not RequestState.CANCELLED]
     ids = tuple({one.request.case for one in shown})
     live = {one.id: one for one in uow.find(Case, id=ids, state=CaseState.OPEN)}
     questions = uow.find(

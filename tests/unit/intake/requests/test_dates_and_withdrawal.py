@@ -93,6 +93,10 @@ def test_an_answered_request_can_be_withdrawn_and_its_file_is_kept(site, manager
     assert "All contacts" not in site.officer().get(f"/requests/{request.id}").text
     assert "her brother" not in site.officer().api("GET", messages).text
     assert "her brother" not in site.officer().get(f"/requests/{request.id}").text
+    listed = site.officer().get("/requests").text
+    for words in (f'href="/requests/{request.id}"', "Withdrawn", "Nothing is due"):
+        assert words in listed
+    assert "All contacts" not in listed + site.officer().api("GET", "/requests").text
     assert told(site, "request-withdrawn") == [{site.officer().person}]
     assert site.get(type(document), document.id).state is DocumentState.ACCEPTED
 

@@ -511,10 +511,13 @@ def shown_request(request: AgencyRequest, *, uow: UnitOfWork, desk: Desk) -> Sho
 
 
 def agency_requests(agency: str, *, uow: UnitOfWork, desk: Desk) -> tuple[ShownRequest, ...]:
-    """What an agency was asked for and has not been taken back, newest first."""
+    """Return what an agency was asked for, newest first.
+
+    A withdrawn request stays, because the agency's receipt and files are reached through it.
+    """
     found = uow.find(AgencyRequest, agency=agency, order_by="issued_at", descending=True)
-    standing = [one for one in found if one.state is not RequestState.CANCELLED]
-    return shown_requests([one for one in standing if one.is_known_to_agency], uow=uow, desk=desk)
+    known = [request for request in found if request.is_known_to_agency]
+    return shown_requests(known, uow=uow, desk=desk)
 
 
 def shown_requests(
