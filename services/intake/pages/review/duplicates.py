@@ -11,9 +11,15 @@ from services.intake.domain.deadlines.facts import FactKind
 from services.intake.handlers.case_records import Kind, Recording, check_open
 from services.intake.handlers.deadlines import timeline
 from services.intake.review.handlers.duplicates.protections import COPY, find_missing
+from services.intake.review.handlers.duplicates.register_children import (
+    is_among,
+    join_children,
+    list_children_before_copy,
+    list_registered_children,
+)
 from services.intake.review.handlers.start.case_details import (
     CaseDetails,
-    _is_same_child,
+    PersonDetails,
     describe_person,
     load_case_details,
 )
@@ -47,24 +53,24 @@ def render_comparison(kind: Kind, values: Values, at: Recording) -> str:
     if DUPLICATE_COPY.check:
         DUPLICATE_COPY.check(values, at)
     other = replace(at, case=values["of"])
-    closing, continuing = _load_side(at), _load_side(other)
+    closing = _load_side(at, list_registered_children(at))
+    continuing = _load_side(other, list_children_before_copy(at, other))
     return render_template(
         "review/compare_cases.html",
         closing=closing,
         continuing=continuing,
         missing=find_missing(at, other),
         shares_child=any(
-            _is_same_child(child, other)
-            for child in closing.details.children
-            for other in continuing.details.children
+            is_among(child, continuing.details.children) for child in closing.details.children
         ),
         back=f"/cases/{at.case}/{DUPLICATE}",
     )
 
 
-def _load_side(at: Recording) -> _Side:
+def _load_side(at: Recording, registered: list[PersonDetails]) -> _Side:
     details = load_case_details(at.case, uow=at.uow, desk=at.desk)
     described = set(map(describe_person, details.children))
     more = [line for line in details.children_text.splitlines() if line not in described]
+    details = replace(details, children=join_children(details.children, registered))
     aware_on = timeline(at.case, at.uow).on(FactKind.AWARE)
     return _Side(at.case, at.reference, details, "\n".join(more), aware_on)

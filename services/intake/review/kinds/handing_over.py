@@ -10,7 +10,7 @@ from services.intake.domain.deadlines.clocks import ClockCode, ClockState, Clock
 from services.intake.domain.deadlines.facts import WITH_THE_PANEL, FactKind
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.domain.step_order import Step
-from services.intake.handlers.case_records import Kind, Recording
+from services.intake.handlers.case_records import Kind, Recording, holding, values_of
 from services.intake.handlers.deadlines import (
     all_clocks_of,
     timeline,
@@ -28,8 +28,8 @@ from services.intake.review.handlers.duplicates.referrals import (
     DUPLICATE_REFERRAL,
     hand_over_referral,
 )
+from services.intake.review.handlers.duplicates.register_children import identify_register
 from services.intake.review.handlers.duplicates.reopening import REFERRAL_TAKEN_BACK
-from services.intake.review.handlers.start.notification_pack import answers
 from services.intake.review.handlers.start.referrals import (
     DUPLICATE,
     PASSED_ON,
@@ -121,6 +121,11 @@ def _check_closing(values: Values, at: Recording) -> None:
 def _copy(_record: CaseRecord, values: Values, at: Recording) -> None:
     kinds = {kind.name: kind for kind in (*correspondence.KINDS, *family.KINDS)}
     copy_missing(at, replace(at, case=values["of"], changes=""), kinds)
+
+
+def _offer_last_copy(at: Recording) -> Values:
+    copies = values_of(holding(COPY, at.case, at.uow), at.desk)
+    return copies[-1] if copies else {}
 
 
 def _advise_keeping(kept: Recording, other: Recording) -> str:
@@ -245,6 +250,7 @@ DUPLICATE_COPY = Kind(
     done="The holds, people and places have been copied. You can now close this case.",
     barred=_refuse_closed,
     asks=_ask_case,
+    about=identify_register,
     check=_check_duties,
     then=_copy,
     stands="What it copied belongs to the other case now. Take that back there.",
@@ -270,7 +276,7 @@ KINDS = (
         stands="It gave the other case its referral. Open this case again instead.",
         check=_check_closing,
         then=_hand_over,
-        offers=lambda at: answers(COPY, at.case, at.uow, at.desk),
+        offers=_offer_last_copy,
     ),
     _closing(
         PASSED_ON,

@@ -110,3 +110,52 @@ def test_a_closed_duplicate_says_so(cases):
     assert f'href="/cases/{kept.case}"' in page
     assert "Open this case again" in page
     assert "Completed" not in page.partition("Review and decide")[2].partition("</details>")[0]
+
+
+def test_a_copied_hold_says_whose_labels_it_uses(site, cases):
+    """Father A is another man in the case that continues, which has the same words about him."""
+    kept, duplicate = cases
+    again = (site.desk.today() + timedelta(days=9)).isoformat()
+    site.add_person("per-marcus")
+    for manager, name in ((kept, "Daniel Price"), (duplicate, "Marcus Reid")):
+        father = {"label": "Father A", "kind": "person", "role": "parent", "names": [name]}
+        register(site, manager.case, 9, father)
+        post(manager, "proceedings", **TRIAL, restriction="Do not tell Father A.")
+    post(duplicate, "family-not-told", who="family", reason="Father A is a suspect", again=again)
+    with site.unit() as uow:
+        [record] = holding("family-not-told", duplicate.case, uow)
+        uow.save(replace(record, about="per-marcus"))
+
+    for _ in range(2):
+        assert post(duplicate, "duplicate-copy", of=kept.case).status_code == 201
+
+    [hold], [_own, trial] = (
+        read_records(kept, kind) for kind in ("family-not-told", "proceedings")
+    )
+    for text in (hold["reason"], trial["restriction"]):
+        assert text.count("From the duplicate") == 1
+        assert "There, Father A is Marcus Reid." in text
+    assert "This hold is about Name of per-marcus." in hold["reason"]
+    assert "Father A is a suspect" in hold["reason"]
+    assert "Do not tell Father A." in trial["restriction"]
+
+
+def test_a_child_on_both_registers_matches_and_stays_the_cases_own(site):
+    """Neither case has a referral. Her brother came only with the copy, so he is asked about."""
+    kept, duplicate = (Manager(site, site.open_case()) for _ in range(2))
+    tilly = {"label": "Child A", "role": "child", "names": ["Tilly Doyle"], "dob": "2021-03-14"}
+    sam = {"label": "Child B", "role": "child", "names": ["Sam Doyle"]}
+    register(site, kept.case, 1, tilly)
+    register(site, duplicate.case, 1, tilly, sam)
+    post(duplicate, "duplicate-copy", of=kept.case)
+    register(site, kept.case, 2, tilly, sam)
+
+    page = duplicate.tries("duplicate", {"of": kept.case}).text
+    assert "No child is in both" not in page
+    assert (page.count("Tilly Doyle"), page.count("Sam Doyle")) == (2, 1)
+
+    for _ in range(2):
+        assert post(duplicate, "duplicate", of=kept.case).status_code == 201
+        duplicate.sends("closing", {"state": "reopened", "reason": "The wrong case"})
+        assert site.find_returns(kept.case).doubted_labels == ("Child B",)
+        assert "Tilly" not in kept.reads("handed-over")

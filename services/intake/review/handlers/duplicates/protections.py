@@ -5,6 +5,7 @@ counts only once redaction has said that it is in force. Nothing here is undone 
 opened again: only the other case's manager lifts a hold or removes an entry.
 """
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any
@@ -16,6 +17,8 @@ from services.intake.handlers.case_records import Kind, Recording, add_record, h
 from services.intake.handlers.desk import Desk, service_actor
 from services.intake.handlers.doubted_children import list_doubted_labels
 from services.intake.handlers.register_people import read_register
+from services.intake.people.handlers.directory import names_of
+from services.intake.people.records import CaseMembership
 from services.intake.review.handlers.holds import (
     CONCLUDED,
     NOT_TOLD,
@@ -24,17 +27,23 @@ from services.intake.review.handlers.holds import (
 )
 from services.intake.review.handlers.start.referrals import DUPLICATE, find_closed_as
 from services.intake.review.handlers.start.register_offer import send_register
+from shared.domain.access.policy import Role
+from shared.domain.copies.audience import Audience
 from shared.domain.register_values import list_details, select_missing_details
 from shared.ports.unit_of_work import UnitOfWork
 from shared.sealed.sealed_text import ignore_destroyed_key
 
 COPY = "duplicate-copy"
 _WHOLE_FAMILY = "family"
+_ORIGIN = "From the duplicate"
 
 
 @dataclass(frozen=True, slots=True)
 class Missing:
-    """What a duplicate has and the case that continues has not: records' values, and entries."""
+    """What a duplicate has and the case that continues has not.
+
+    The holds' values are as they will be recorded, with a note of where they come from.
+    """
 
     proceedings: list[Values]
     not_told: list[Values]
@@ -49,13 +58,28 @@ def find_missing(duplicate: Recording, continuing: Recording) -> Missing:
     theirs = _load_holds(continuing)
     proceedings: list[Values] = []
     not_told: list[Values] = []
-    for record, values in _load_holds(duplicate):
-        of_kind = [pair for pair in theirs if pair[0].record_kind == record.record_kind]
+    holds = _load_holds(duplicate)
+    names = _load_names_by_label(duplicate) if holds else {}
+    for record, values in holds:
+        field = "reason" if record.record_kind == NOT_TOLD else "restriction"
+        meanings = _explain_labels(f"{values.get('contact', '')}\n{values[field]}", names)
+        copy = values | {field: _add_origin(record, values[field], meanings, duplicate)}
+        # The same words are the same hold only if they have no label, which may be somebody else's.
+        is_there = any(
+            _covers(record, copy, other, other_values)
+            or (
+                not meanings
+                and other.about == record.about
+                and _covers(record, values, other, other_values)
+            )
+            for other, other_values in theirs
+        )
+        if is_there:
+            continue
         if record.record_kind == NOT_TOLD:
-            if not any(_covers_relative(record, values, *pair) for pair in of_kind):
-                not_told.append(values | {"who": record.about or _WHOLE_FAMILY})
-        elif not any(values.items() <= other.items() for _, other in of_kind):
-            proceedings.append(values)
+            not_told.append(copy | {"who": record.about or _WHOLE_FAMILY})
+        else:
+            proceedings.append(copy)
     return Missing(proceedings, not_told, _list_missing_entries(duplicate, continuing))
 
 
@@ -65,7 +89,7 @@ def copy_missing(duplicate: Recording, continuing: Recording, kinds: Mapping[str
     for values in missing.proceedings:
         add_record(kinds[PROCEEDINGS], values, continuing)
     if missing.not_told:
-        _hold_whole_family(missing.not_told, duplicate, continuing, kinds[NOT_TOLD])
+        _hold_whole_family(missing.not_told, continuing, kinds[NOT_TOLD])
     send_register(missing.entries, None, continuing, duplicate=duplicate.case)
 
 
@@ -97,16 +121,62 @@ def _load_holds(at: Recording) -> list[tuple[CaseRecord, dict[str, Any]]]:
     return [(record, values) for record, values in opened if values.get("status") != CONCLUDED]
 
 
-def _covers_relative(
-    record: CaseRecord, values: Values, other: CaseRecord, other_values: Values
-) -> bool:
-    """The reason must be there too, or the hold would be lifted when its own reason has passed."""
+def _covers(record: CaseRecord, values: Values, other: CaseRecord, other_values: Values) -> bool:
+    """Return whether the other case's record holds what this one does, and says the same."""
+    if other.record_kind != record.record_kind:
+        return False
+    if record.record_kind == PROCEEDINGS:
+        return values.items() <= other_values.items()
+    # The reason must be there too, or the hold would be lifted when its own reason has passed.
     return other.about in {"", record.about} and values["reason"] in other_values["reason"]
 
 
-def _hold_whole_family(
-    not_told: list[Values], duplicate: Recording, continuing: Recording, kind: Kind
-) -> None:
+def _load_names_by_label(at: Recording) -> dict[str, str]:
+    """Return whom each label means in a case. A relative need not be on its register."""
+    members = at.uow.find(CaseMembership, case=at.case, role=Role.FAMILY.value, revoked_at=None)
+    people = names_of({member.person for member in members}, uow=at.uow, vault=at.desk.vault)
+    readers: dict[str, set[str]] = {}
+    for member in members:
+        label = Audience.parse(member.audience).called
+        readers.setdefault(label, set()).add(people[member.person])
+    names = {
+        label: "the label of " + " and ".join(sorted(found)) for label, found in readers.items()
+    }
+    doubted = list_doubted_labels(at.case, at.uow, at.desk)
+    for entry in _load_entries(at):
+        if entry.get("names") and entry["label"] not in doubted:
+            names[entry["label"]] = entry["names"][0]
+    return names
+
+
+def _explain_labels(text: str, names: Mapping[str, str]) -> list[str]:
+    """Return a sentence for each label in the text. A name is the same in both cases."""
+    # What was itself copied from a third case has that case's labels, and explains them.
+    own_words = text.partition(_ORIGIN)[0]
+    return [
+        f"There, {label} is {name}."
+        for label, name in sorted(names.items())
+        if re.search(rf"(?<!\w){re.escape(label)}(?!\w)", own_words, re.IGNORECASE)
+    ]
+
+
+def _add_origin(record: CaseRecord, typed: str, meanings: list[str], duplicate: Recording) -> str:
+    """Return what the manager typed, unchanged, after a note of whom it means."""
+    note = [
+        f"{_ORIGIN} {duplicate.reference}.",
+        "Its labels are that case's, and may mean other people here.",
+        *meanings,
+    ]
+    if record.record_kind == NOT_TOLD and record.about:
+        name = names_of([record.about], uow=duplicate.uow, vault=duplicate.desk.vault)[record.about]
+        note.append(f"This hold is about {name}.")
+        note.append("Record a hold on that person before you lift the one on the whole family.")
+    if typed:
+        note.append(f"It says: \u201c{typed}\u201d")
+    return " ".join(note)
+
+
+def _hold_whole_family(not_told: list[Values], continuing: Recording, kind: Kind) -> None:
     """Nobody can say who a relative of one case is in the other, so everybody is held.
 
     A case has one hold on the whole family. If it has one already, the reasons are added to it.
@@ -116,12 +186,7 @@ def _hold_whole_family(
         for record, values in _load_holds(continuing)
         if record.record_kind == NOT_TOLD and not record.about
     ]
-    reasons = [values["reason"] for values in own]
-    for values in not_told:
-        origin = f"From the duplicate {duplicate.reference}"
-        if values["who"] != _WHOLE_FAMILY:
-            origin += ", where it is about one relative. Record who is meant before you lift this"
-        reasons.append(f"{origin}: {values['reason']}")
+    reasons = [values["reason"] for values in (*own, *not_told)]
     again = min(values["again"] for values in (*own, *not_told))
     copy = {"who": _WHOLE_FAMILY, "reason": "\n\n".join(reasons), "again": again}
     # The day to look again may have come, and the hold stands all the same.

@@ -6,11 +6,19 @@ They are sealed again under the case that continues, so they outlast the duplica
 from dataclasses import replace
 from string import ascii_uppercase
 
-from services.intake.domain.case_records import Field, Values
+from services.intake.domain.case_records import YES_NO, Field, FieldType, Values
 from services.intake.handlers.case_records import Kind, Recording, add_record, holding, values_of
-from services.intake.handlers.desk import service_actor
-from services.intake.handlers.doubted_children import COPIED_REFERRAL, list_doubted_labels
-from services.intake.handlers.register_people import people_of
+from services.intake.handlers.doubted_children import (
+    COPIED_REFERRAL,
+    list_handed_children,
+    read_handed_child,
+)
+from services.intake.review.handlers.duplicates.register_children import (
+    is_among,
+    join_children,
+    list_children_before_copy,
+    list_registered_children,
+)
 from services.intake.review.handlers.start.case_details import (
     PersonDetails,
     _is_same_child,
@@ -29,7 +37,14 @@ DUPLICATE_REFERRAL = Kind(
     (
         Field("duplicate", "The case that was closed"),
         *(replace(field, missing="") for field in REFERRAL.fields),
+        Field(
+            "own",
+            "Was the child on this case's register already?",
+            FieldType.CHOICE,
+            options=YES_NO,
+        ),
     ),
+    outcome="own",
     stands="Lockgate made this entry.",
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
@@ -47,9 +62,14 @@ def hand_over_referral(duplicate: Recording, continuing: Recording) -> None:
         for child in children
         if child.name and not any(_is_same_child(child, other) for other in known)
     ]
-    children += _list_registered_children(duplicate, children)
+    # Reopening must also ask about the children whom only the duplicate's register has.
+    children = join_children(children, list_registered_children(duplicate))
+    own = _list_own_registered_children(duplicate, continuing)
     for about, values in _list_entries(duplicate, children).items():
-        _add_entry(about, values, continuing)
+        # This is noted now, because later the register cannot tell whom this closing added.
+        child = read_handed_child(values)
+        is_own = is_among(PersonDetails(child.name, child.born_on), own)
+        _add_entry(about, {**values, "own": "yes" if is_own else ""}, continuing)
     # The register gives each of them the next free label.
     entries = [
         _build_entry(f"Child {_letter(len(known) + place)}", "child", child)
@@ -58,20 +78,19 @@ def hand_over_referral(duplicate: Recording, continuing: Recording) -> None:
     send_register(entries, None, continuing)
 
 
-def _list_registered_children(
-    duplicate: Recording, named: tuple[PersonDetails, ...]
-) -> tuple[PersonDetails, ...]:
-    """Return the children whom only the register has. Reopening must ask about them too."""
-    case, uow, desk = duplicate.case, duplicate.uow, duplicate.desk
-    doubted = list_doubted_labels(case, uow, desk)
-    children = []
-    for person in people_of(case, service_actor("list-people"), uow=uow, desk=desk):
-        if person.role != "child" or not person.names or person.label in doubted:
-            continue
-        child = PersonDetails(person.names[0], person.born)
-        if not any(_is_same_child(child, other) for other in named):
-            children.append(child)
-    return tuple(children)
+def _list_own_registered_children(
+    duplicate: Recording, continuing: Recording
+) -> list[PersonDetails]:
+    """Return the children on the continuing case's register whom no duplicate put there."""
+    case, uow, desk = continuing.case, continuing.uow, continuing.desk
+    found_here = {entry.id for entry in holding(COPIED_REFERRAL, case, uow, outcome="yes")}
+    handed = [
+        PersonDetails(child.name, child.born_on)
+        for child in list_handed_children(case, uow, desk)
+        if child.record not in found_here
+    ]
+    children = list_children_before_copy(duplicate, continuing)
+    return [child for child in children if not is_among(child, handed)]
 
 
 def describe_hand_over(reference: str) -> str:

@@ -126,7 +126,8 @@ def _remove_copies(
 ) -> None:
     # The copies are deleted, because every page and export also shows a record that was replaced.
     # The referral itself is still in its own case.
-    copied = _read_children(copies, holder)
+    # A child whom the holder's register had before is its own, and there is nothing to ask.
+    copied = _read_children([copy for copy in copies if copy.outcome != "yes"], holder)
     children: list[PersonDetails] = []
     with follow_handed_children(holder.case, holder.uow, holder.desk):
         for copy in copies:
