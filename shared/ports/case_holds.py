@@ -23,6 +23,8 @@ class HoldCode(StrEnum):
     """The case has not ended, but the Panel has heard nothing of it."""
     REVIEW_RUNNING = "review-running"
     PUBLIC = "public"
+    INFORMATION_REQUEST = "information-request"
+    """A request for information is open. No answer passes this hold."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,6 +57,15 @@ class CaseStanding:
     closing: DatedStep | None = None
     has_unsent_takedown: bool = False
     """Whether a national body is still to get its notice that the review was taken down."""
+
+    def has_hold(self, *codes: HoldCode) -> bool:
+        """Return whether the case has a hold with one of these codes."""
+        return any(hold.code in codes for hold in self.holds)
+
+    @property
+    def goes_on(self) -> bool:
+        """Whether the case's History shows neither a finished review nor a closing."""
+        return self.has_hold(HoldCode.CASE_OPEN, HoldCode.REVIEW_RUNNING)
 
     def to_json(self) -> dict[str, Any]:
         """Return it as it travels between services that run apart."""

@@ -5,7 +5,7 @@
 * Copies of agencies' source documents may go after some months and are due after some more; the
   case's own record is due after years. Each installation sets these (``Rules``).
 * A month or year later is the same day of the month, or the month's last day where there is none.
-* A legal hold wins over every date and every reason.
+* A legal hold, or an open request for information, wins over every date and every reason.
 * Proceedings and a running review win over every date. For another reason, both people answer each.
 """
 
@@ -132,7 +132,7 @@ def check_end(end: CaseEnd, today: date) -> None:
 
 
 def check_end_follows(end: CaseEnd, standing: CaseStanding) -> None:
-    """Raise Invalid ``case-end-early`` for an end before the case's last step."""
+    """Raise Invalid ``case-end-early`` for an end before the last step, or while it goes on."""
     last = standing.last_step
     if end.event == "closed" and standing.closing and standing.closing.day >= last.day:
         last = standing.closing
@@ -141,6 +141,13 @@ def check_end_follows(end: CaseEnd, standing: CaseStanding) -> None:
             "case-end-early",
             f"The case cannot have ended on {in_words(end.ended_on)}. Its last step, "
             f"\u2018{last.called}\u2019, was on {in_words(last.day)}.",
+            see=f"/cases/{end.id}/record",
+        )
+    if standing.goes_on:
+        raise Invalid(
+            "case-end-early",
+            "The case has not ended: its History shows no publication, and it is not closed. "
+            "Record the publication, or close the case, first.",
             see=f"/cases/{end.id}/record",
         )
 
@@ -164,10 +171,12 @@ def list_holds(standing: CaseStanding, *, sources: bool) -> list[CaseHold]:
 def check_holds(reason: str, holds: Collection[CaseHold], answered: Collection[str]) -> None:
     """Raise unless a destruction for this reason may pass these holds.
 
-    Raises Conflict ``case-held`` for a hold that time alone never overrides, and
+    Raises Conflict ``case-held`` for a hold that this reason never overrides, and
     ``holds-unanswered`` for one whose id is not among those ``answered``.
     """
     for hold in holds:
+        if hold.code is HoldCode.INFORMATION_REQUEST:
+            raise Conflict("case-held", hold.words)
         # A review may stay public after its time. Then people need only know that it will go.
         if reason == RETENTION_OVER and hold.code is not HoldCode.PUBLIC:
             raise Conflict("case-held", f"{hold.words} Nothing can be destroyed for its age yet.")

@@ -5,9 +5,10 @@ on the family and of open requests, because it decides in a transaction of its o
 """
 
 from collections.abc import Sequence
+from datetime import datetime
 from enum import Enum, auto
 
-from services.intake.domain.case_records import CaseRecord
+from services.intake.domain.case_records import TAKEN_BACK, CaseRecord
 from services.intake.domain.cases import Case
 from services.intake.domain.deadlines.clocks import is_over
 from services.intake.domain.deadlines.facts import (
@@ -18,7 +19,7 @@ from services.intake.domain.deadlines.facts import (
 )
 from services.intake.domain.deadlines.history import CaseStep, was_done
 from services.intake.domain.deadlines.information_clocks import reckon_requests
-from services.intake.domain.documents.accepted import EditionNote, OwnDocument
+from services.intake.domain.documents.accepted import EditionNote, EditionState, OwnDocument
 from services.intake.domain.publication import Publication
 from services.intake.domain.start.earlier_steps import CONFIRMATION
 from services.intake.handlers.calling_off import call_off
@@ -38,6 +39,12 @@ from shared.records.restore_holds import HoldKind, find_held
 PROCEEDINGS, CONCLUDED = "proceedings", "concluded"
 FAMILY, PUBLICATION, BOTH, NOTHING = "family", "publication", "both", "nothing"
 """What proceedings hold back. Whichever it is, they hold destruction until they have concluded."""
+PROCEEDINGS_TYPES = {
+    "criminal": "Criminal investigation or trial",
+    "inquest": "Inquest",
+    "family-court": "Family court",
+    "other": "Another investigation or review",
+}
 NOT_TOLD, MAY_BE_TOLD = "family-not-told", "family-may-be-told"
 TAKEDOWN = "takedown"
 IDENTIFIES = "somebody-can-be-identified"
@@ -58,6 +65,10 @@ _TAKEN_DOWN = (
     "One of the documents was taken down from the public page because somebody could be "
     "identified. Upload a revised version, or have it left out."
 )
+_REQUEST_OPEN = (
+    "A subject access or freedom of information request is open. Nothing can be destroyed until "
+    "the manager has closed it."
+)
 _LIFTED_UNDER_PROCEEDINGS = "The manager lifts the hold under Parallel proceedings."
 _RUNNING = (FactKind.SIN_SENT, FactKind.LCSPR_DECIDED, FactKind.NATIONAL_REVIEW)
 
@@ -77,7 +88,7 @@ def list_holds(
     """Return what stands in the way of an act on this case now.
 
     Sharing is with the relative whose ``audience`` is given, or else with the family as a whole.
-    Whether proceedings have concluded is sealed, so without a ``desk`` all hold destruction.
+    Destruction needs a ``desk``, because whether proceedings have concluded is sealed.
     """
     match act:
         case Act.SHARE_WITH_FAMILY:
@@ -88,7 +99,12 @@ def list_holds(
         case Act.PUBLISH:
             return _hold_publication(case, uow)
         case Act.DESTROY:
-            return _hold_until_concluded(case, uow, desk) + _hold_by_review(case, uow)
+            if desk is None:
+                raise ValueError("What holds a destruction cannot be said without a desk.")
+            holds = _hold_until_concluded(case, uow, desk) + _hold_by_review(case, uow)
+            if _has_open_request(case, uow, desk):
+                holds.append(_make_hold(HoldCode.INFORMATION_REQUEST, _REQUEST_OPEN))
+            return holds
 
 
 def list_holding_records(case: str, uow: UnitOfWork) -> list[CaseRecord]:
@@ -140,20 +156,23 @@ def _hold_publication(case: str, uow: UnitOfWork) -> list[CaseHold]:
     return holds
 
 
-def _hold_until_concluded(case: str, uow: UnitOfWork, desk: Desk | None) -> list[CaseHold]:
-    records = holding(PROCEEDINGS, case, uow)
-    if desk:
-        pairs = zip(records, values_of(records, desk), strict=True)
-        records = [record for record, values in pairs if values["status"] != CONCLUDED]
-    return [
-        CaseHold(
-            record.id,
-            HoldCode.PROCEEDINGS,
-            "Parallel proceedings have not ended. They were last recorded on "
-            f"{in_words(local_date(record.recorded_at))}.",
+def _hold_until_concluded(case: str, uow: UnitOfWork, desk: Desk) -> list[CaseHold]:
+    holds, records = [], holding(PROCEEDINGS, case, uow)
+    for record, values in zip(records, values_of(records, desk), strict=True):
+        if values["status"] == CONCLUDED:
+            continue
+        words = (
+            f"{PROCEEDINGS_TYPES[values['type']]}: these proceedings have not ended. They were "
+            f"last recorded on {in_words(local_date(record.recorded_at))}."
         )
-        for record in records
-    ]
+        holds.append(CaseHold(record.id, HoldCode.PROCEEDINGS, words))
+    return holds
+
+
+def _has_open_request(case: str, uow: UnitOfWork, desk: Desk) -> bool:
+    facts = uow.find(ClockFact, case=case)
+    clocks = reckon_requests(facts, desk.today(), desk.calendar(uow), desk.uk_wide)
+    return any(not clock.stopped_on for clock in clocks)
 
 
 def _hold_by_review(case: str, uow: UnitOfWork) -> list[CaseHold]:
@@ -209,6 +228,38 @@ def find_hold(
     return holds[0].words if holds else ""
 
 
+def require_no_relative_loses(document: str, uow: UnitOfWork) -> None:
+    """Raise Conflict ``copy-held`` if a new version would take an own paper from a held relative.
+
+    A replaced version closes at once, since nothing checks it against the register any more. The
+    new one could not reach him, and a document that vanishes tells him that something is afoot.
+    """
+    paper = uow.get(OwnDocument, document)
+    act = Act.ANSWER_SUBJECT_ACCESS if paper.purpose == REQUEST_ANSWER else Act.SHARE_WITH_FAMILY
+    members = uow.find(CaseMembership, case=paper.case, role=Role.FAMILY.value, revoked_at=None)
+    relatives = tuple({member.audience for member in members})
+    copies = uow.find(EditionNote, document=document, audience=relatives, state=EditionState.PROVED)
+    for copy in copies:
+        holds = list_holds(paper.case, act, uow, audience=copy.audience)
+        # A copy that was approved during the hold only waits, so he never had it.
+        if holds and copy.told_at <= _find_held_since(holds, paper.case, uow):
+            raise Conflict(
+                "copy-held",
+                f"{Audience.parse(copy.audience).called} would lose the version that was approved "
+                "for them, and a hold keeps the new one from them. Send it once the manager has "
+                "lifted the hold. If it cannot wait, the manager must first withdraw the earlier "
+                "version, which they may notice",
+            )
+
+
+def _find_held_since(holds: Sequence[CaseHold], case: str, uow: UnitOfWork) -> datetime:
+    """Return a time since which these holds have certainly stood without a break."""
+    records = uow.find(CaseRecord, id=[hold.id for hold in holds])
+    first = min(record.recorded_at for record in records)
+    # Taking back a lifting restores an old hold, and he got what was approved meanwhile.
+    return max([first, *(record.recorded_at for record in holding(TAKEN_BACK, case, uow))])
+
+
 def describe_family_holds(case: str, uow: UnitOfWork) -> list[str]:
     """Return a sentence for each hold on what any relative gets."""
     if not list_holding_records(case, uow):
@@ -251,8 +302,7 @@ def announce_request_hold(at: Recording) -> None:
     facts = at.uow.find(ClockFact, case=at.case)
     if not any(fact.kind in INFORMATION_REQUEST_FACTS for fact in facts):
         return
-    clocks = reckon_requests(facts, at.desk.today(), at.desk.calendar(at.uow), at.desk.uk_wide)
-    body = {"held": any(not clock.stopped_on for clock in clocks)}
+    body = {"held": _has_open_request(at.case, at.uow, at.desk)}
     aggregate = f"{at.case}.request-hold"
     at.uow.emit("request-hold.changed", case=at.case, aggregate=aggregate, body=body)
 

@@ -32,6 +32,7 @@ from services.intake.review.handlers.holds import (
     FAMILY,
     NOTHING,
     PROCEEDINGS,
+    PROCEEDINGS_TYPES,
     PUBLICATION,
     announce_holds,
 )
@@ -181,12 +182,7 @@ KINDS = (
                 "What kind of proceedings?",
                 FieldType.CHOICE,
                 "Choose the kind of proceedings",
-                options=(
-                    ("criminal", "Criminal investigation or trial"),
-                    ("inquest", "Inquest"),
-                    ("family-court", "Family court"),
-                    ("other", "Another investigation or review"),
-                ),
+                options=tuple(PROCEEDINGS_TYPES.items()),
             ),
             Field(
                 "contact",

@@ -165,6 +165,23 @@ def confirm(
     return found.id
 
 
+def find_obstacle(
+    proposal: CaseDestruction, now: CaseStanding, rules: Rules, today: date, *, uow: UnitOfWork
+) -> str:
+    """Return why nobody can confirm a waiting proposal now, whatever she answers; else nothing."""
+    answers = Answers(now, proposal.answered or ())
+    try:
+        _check(proposal.id, proposal.reason, answers, rules, today, uow)
+    except Conflict as refusal:
+        if refusal.code == "holds-unanswered":
+            return (
+                "A hold was recorded or changed after this was proposed. If the records must "
+                "still go, it must be proposed again, with an answer to that hold."
+            )
+        return refusal.message
+    return ""
+
+
 def stop(case: str, *, uow: UnitOfWork, log: Log) -> None:
     """A hold came before the keys went: a confirmed destruction ends, and must begin anew."""
     for found in uow.find(CaseDestruction, id=_sets(case), state=_S.CONFIRMED):
@@ -194,7 +211,7 @@ def _is_held(destruction: CaseDestruction, now: CaseStanding) -> bool:
 
 def awaits_takedown(key_set: str, now: CaseStanding) -> bool:
     """Return whether the national bodies are still to be told. The notices need the case's keys."""
-    is_public = any(hold.code is HoldCode.PUBLIC for hold in now.holds)
+    is_public = now.has_hold(HoldCode.PUBLIC)
     return not is_sources(key_set) and (is_public or now.has_unsent_takedown)
 
 

@@ -31,7 +31,7 @@ from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.destruction_certificate import entry_of
 from shared.domain.access.policy import Target
 from shared.domain.errors import Conflict, Invalid, Unavailable
-from shared.ports.case_holds import FindStanding
+from shared.ports.case_holds import CaseStanding, FindStanding
 from shared.ports.unit_of_work import UnitOfWork
 
 _LONDON = ZoneInfo("Europe/London")
@@ -162,6 +162,12 @@ class RetentionDesk:
             lambda uow: retention.propose(
                 key_set, reason, actor, answers, self.rules, today, uow=uow, log=on_log, clock=clock
             )
+        )
+
+    def find_obstacle(self, proposal: CaseDestruction, now: CaseStanding) -> str:
+        """Return why a waiting proposal cannot be confirmed; see ``retention.find_obstacle``."""
+        return self.vault.turns.read(
+            lambda uow: retention.find_obstacle(proposal, now, self.rules, self.today(), uow=uow)
         )
 
     def withdraw(self, case: str, proposal: str, actor: str) -> None:

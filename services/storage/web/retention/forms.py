@@ -57,7 +57,10 @@ class TakeBackEndSchema(Schema):
 
 
 class CaseHoldSchema(Schema):
-    """A hold on destruction. ``public`` does not concern the source documents alone."""
+    """A hold on destruction. ``public`` does not concern the source documents alone.
+
+    No answer passes ``information-request``.
+    """
 
     id = fields.String()
     code = fields.String()

@@ -31,6 +31,7 @@ from services.storage.web.retention.forms import (
 )
 from shared.domain.access.policy import Action, Target
 from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
+from shared.ports.case_holds import HoldCode
 from shared.web.access.guard import guarded, identity, may
 from shared.web.downloads import download
 from shared.web.pages.forms import read_form
@@ -215,11 +216,21 @@ def _describe_standing(desk: RetentionDesk, view: CaseView) -> dict[str, Any]:
         standing = desk.find_standing(view.case)
     except Unavailable:
         return {"is_unchecked": True}
+    impossible_end = describe_impossible_end(view.ended, standing)
+    has_open_request = standing.has_hold(HoldCode.INFORMATION_REQUEST)
     return {
         "holds": {
             "case": list_holds(standing, sources=False),
             "sources": list_holds(standing, sources=True),
         },
-        "impossible_end": describe_impossible_end(view.ended, standing),
+        "impossible_end": impossible_end,
+        "goes_on": standing.goes_on,
+        "has_open_request": has_open_request,
+        "may_propose": not (view.hold or has_open_request or impossible_end),
+        "obstacles": {
+            waiting.proposal: desk.find_obstacle(waiting, standing)
+            for waiting in (view.proposed, view.sources_proposed)
+            if waiting
+        },
         "awaits_takedown": view.state == "confirmed" and awaits_takedown(view.case, standing),
     }

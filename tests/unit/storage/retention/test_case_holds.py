@@ -106,3 +106,32 @@ def test_an_end_follows_the_last_step_and_can_be_taken_back(full: Room):
     assert desk.case("case-1").ended.ended_on == date(2026, 2, 20)
     with pytest.raises(Conflict, match="case-end-fixed"):
         desk.take_back_end("case-1", "wrong-day", A)
+
+
+def test_a_destruction_that_would_be_refused_is_not_offered(full: Room):
+    """Both people read why beforehand. No answer passes a request for information."""
+    holds: list[CaseHold] = [TRIAL]
+    site = Site(full, find_standing=lambda _case: replace(FINISHED, holds=tuple(holds)))
+    proposal = propose(desk_of(full))
+    for person in (A, B):
+        page = site.client(person).get(PAGE).text
+        assert "must be proposed again" in page
+        assert "Destroy this case for good" not in page
+    desk_of(full).withdraw("case-1", proposal, A)
+
+    request = CaseHold("request", HoldCode.INFORMATION_REQUEST, "A request is open.")
+    holds[:] = [request]
+    page = site.client(A).get(PAGE).text
+    assert request.words in page
+    assert "Propose to destroy" not in page
+    with pytest.raises(Conflict, match="case-held"):
+        propose(held_by(full, request), request.id)
+
+
+def test_a_case_that_goes_on_has_no_end(full: Room):
+    """An end that was stored before the case was opened again is shown as not counting."""
+    with pytest.raises(Invalid, match="case-end-early"):
+        held_by(full, OPEN).record_end("case-1", "published", date(2026, 2, 2), A)
+    desk_of(full).record_end("case-1", "published", date(2026, 2, 2), A)
+    site = Site(full, find_standing=lambda _case: replace(FINISHED, holds=(OPEN,)))
+    assert "does not count" in site.client(A).get(PAGE).text
