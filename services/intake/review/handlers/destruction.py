@@ -33,7 +33,8 @@ DESTRUCTION = Kind(  # It has no form: only storage's events make one.
     "",
     tuple(Field(name, name) for name in ("part", "state", "sequence")),
     writes=Action.SERVICE_CALL,
-    reads=Action.RETENTION_SEE,
+    # With any reader beyond the case's staff, its codes would be checked as if they were typed.
+    reads=Action.DESTRUCTION_CONFIRM,
     outcome="state",
     stands="Withdraw the proposal on the page of retention.",
     about=lambda values, _: str(values["part"]),

@@ -3,6 +3,7 @@
 import pytest
 
 from services.intake.domain.dispatch import UNSENT, Dispatch
+from services.intake.domain.text_checks import TextCheck
 from services.intake.handlers.case_records import Recording
 from services.intake.pages.page_answers import get_answers
 from services.intake.review.handlers.correspondence.dispatch import dispatch
@@ -114,13 +115,13 @@ def test_the_public_download_ends_within_a_minute_of_the_vaults_refusal(at, monk
 def test_a_review_comes_down_before_its_case_is_destroyed(at):
     """Storage hears that it is public, and then that the notices have yet to go."""
     find_standing = get_answers(at.service).find_standing
-    [public] = find_standing(at.case).holds
+    public, request = find_standing(at.case).holds
     assert "until at least Friday 7 April 2028" in public.words
     at.tell("destruction.changed", proposal="d-1", part="sources", state="confirmed", actor=MANAGER)
     assert at.listed()
     at.tell("destruction.changed", proposal="d-2", part="case", state="confirmed", actor=MANAGER)
     standing = find_standing(at.case)
-    assert (standing.holds, standing.has_unsent_takedown) == ((), True)
+    assert (standing.holds, standing.has_unsent_takedown) == ((request,), True)
     assert "Reason: Destruction of the case" in at.words("taken-down")
     at.deliver()
     assert not find_standing(at.case).has_unsent_takedown
@@ -135,6 +136,31 @@ def test_proceedings_hold_destruction_until_they_conclude(at):
         return [hold.code for hold in get_answers(at.service).find_standing(at.case).holds]
 
     trial = at.adds("proceedings", TRIAL | {"holds": "nothing"})
-    assert list_codes() == ["proceedings", "public"]
+    assert list_codes() == ["proceedings", "public", "information-request"]
     at.adds("proceedings", VERDICT | {"replaces": trial})
-    assert list_codes() == ["public"]
+    assert list_codes() == ["public", "information-request"]
+
+
+def test_holds_on_destruction_name_the_proceedings_and_an_open_request(at):
+    """Storage is told of the request when it asks, and need not wait for an event."""
+    for kind in ("inquest", "family-court"):
+        at.adds("proceedings", TRIAL | {"type": kind})
+        at.clock.move(seconds=1)
+    at.receive()
+    inquest, court, _, request = get_answers(at.service).find_standing(at.case).holds
+    assert "Inquest" in inquest.words
+    assert "Family court" in court.words
+    assert request.code == "information-request"
+
+
+def test_a_step_towards_destruction_is_not_checked_as_typed_text(at):
+    """Nobody wrote it, so nobody can be asked to change its words."""
+    checks = at.find(TextCheck)
+    at.tell("destruction.changed", proposal="d-1", part="case", state="confirmed", actor=MANAGER)
+    assert at.find(TextCheck) == checks
+
+
+def test_a_destroyed_case_offers_no_end_of_its_publication(at):
+    """The form would be refused."""
+    at.tell("case.destroyed", key="key-1")
+    assert "End the publication" not in at.manager.get(f"/cases/{at.case}/publishing").text
