@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import date
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
-from services.intake.handlers.case_records import Kind, Notice, Recording
+from services.intake.handlers.case_records import Kind, Notice, Recording, values_of
 from services.intake.people.handlers.directory import names_of
 from services.intake.review.handlers.family.letters import relatives_of
 from services.intake.review.handlers.holds import (
@@ -14,6 +14,7 @@ from services.intake.review.handlers.holds import (
     list_not_told,
 )
 from shared.domain.access.policy import Action, Role
+from shared.domain.calendar import in_words
 
 _FAMILY = "family"
 _WHO = Field(
@@ -59,7 +60,9 @@ def _ask_who_now(at: Recording) -> tuple[Field, ...]:
     records = at.uow.find(CaseRecord, case=at.case, record_kind=NOT_TOLD)
     people = {record.about for record in records} - {""}
     names = names_of(people, uow=at.uow, vault=at.desk.vault) | _list_relatives(at)
-    options = [(person, name) for person, name in names.items() if person in people]
+    is_family_held = any(not record.about for record in list_not_told(at.case, at.uow))
+    hint = ("The whole family is held too, so nothing reaches them yet",) if is_family_held else ()
+    options = [(person, name, *hint) for person, name in names.items() if person in people]
     return (replace(_WHO_NOW, options=(*_WHO.options, *options)),)
 
 
@@ -85,8 +88,35 @@ def _announce(_record: CaseRecord, _values: Values, at: Recording) -> None:
 
 
 def _check(values: Values, at: Recording) -> None:
+    """A later record replaces the one that stands, so its writer must have that one before her."""
+    for standing in list_not_told(at.case, at.uow):
+        if standing.about != _get_person(values, at):
+            continue
+        if standing.id != at.changes:
+            raise WrongFields(
+                {
+                    "who": "They are held already, for a reason that this would replace",
+                    f"/cases/{at.case}/{NOT_TOLD}?change={standing.id}": "Add to that reason",
+                }
+            )
+        if not at.manages:
+            _check_only_adds(values, standing, at)
+            return  # The date is the one that stands, which may have come.
     if date.fromisoformat(values["again"]) <= at.desk.today():
         raise WrongFields({"again": "The date must be in the future"})
+
+
+def _check_only_adds(values: Values, standing: CaseRecord, at: Recording) -> None:
+    """Only the manager lifts a hold, so nobody else may weaken one."""
+    [earlier] = values_of([standing], at.desk)
+    # A browser may send the line breaks back differently.
+    if " ".join(earlier["reason"].split()) not in " ".join(values["reason"].split()):
+        raise WrongFields(
+            {"reason": "Keep the earlier reason, and add yours. Only the manager can change it"}
+        )
+    if values["again"] != earlier["again"]:
+        day = in_words(date.fromisoformat(earlier["again"]))
+        raise WrongFields({"again": f"Keep the date {day}. Only the manager can change it"})
 
 
 KINDS = (
@@ -114,8 +144,10 @@ KINDS = (
     Kind(
         MAY_BE_TOLD,
         "Lift the hold on telling the family",
-        "They can at once read every letter and document that was approved for them meanwhile, "
-        "and are emailed about it. Withdraw anything that is out of date first.",
+        "A hold on one relative, one on the whole family and one by proceedings are each lifted "
+        "separately. As soon as none is left, they can read every letter and document that was "
+        "approved for them meanwhile, and are emailed about it. Withdraw anything that is out of "
+        "date first.",
         (_WHO_NOW,),
         writes=Action.CASE_MANAGE,
         reads=Action.REVIEW_WRITE,

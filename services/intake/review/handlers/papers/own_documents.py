@@ -20,6 +20,7 @@ from services.intake.handlers.case_records import Recording
 from services.intake.handlers.documents import uploads
 from services.intake.handlers.documents.naming import names_of
 from services.intake.people.records import CaseMembership
+from services.intake.review.handlers.holds import require_no_relative_loses
 from services.intake.review.handlers.papers.word_files import Passage, fingerprint_of, word_file
 from shared.domain.access.policy import Role
 from shared.domain.copies.audience import AudienceKind
@@ -162,7 +163,7 @@ def send_file(
 ) -> Upload:
     """Take a file in as it streams; commits. But for other papers, it replaces the one before.
 
-    Raises Conflict ``version-being-checked``, and what an upload raises.
+    Raises Conflict ``version-being-checked`` or ``copy-held``, and what an upload raises.
     """
     uow, desk = at.uow, at.desk
     uow.commit()
@@ -188,6 +189,8 @@ def _begin(sending: Sending, name: str, made_of: str, at: Recording) -> Upload:
         if one.upload.state is UploadState.OPEN:  # or two versions could come to stand
             uploads.cancel_upload(one.upload.id, by=at.by, uow=uow, desk=desk)
     replaces = next((one.upload.document for one in before if one.stands), "")
+    if replaces:
+        require_no_relative_loses(replaces, uow)
     upload = uploads.start_own_upload(
         at.case,
         uploads.NewUpload("", name, None, new_id("key"), replaces=replaces),
