@@ -6,6 +6,7 @@ from datetime import date, datetime, timedelta
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
 from services.intake.domain.deadlines.facts import (
+    FURTHER_PACK,
     OF_A_BREACH_OR_REQUEST,
     ClockFact,
     FactKind,
@@ -68,7 +69,11 @@ def list_own_facts(
     keys = {version.id for version in versions}
     if not declared.isdisjoint(OF_A_BREACH_OR_REQUEST):
         keys |= {version.about for version in versions}
-    return [fact for fact in facts if fact.kind in declared and fact.evidence in keys]
+    return [
+        fact
+        for fact in facts
+        if fact.kind in declared and fact.evidence.removesuffix(FURTHER_PACK) in keys
+    ]
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,6 +133,8 @@ def check_dates(
         evidence = before.evidence if before else record.id
         if dated.fact in OF_A_BREACH_OR_REQUEST:
             evidence = record.about or evidence
+        elif dated.fact is FactKind.PANEL_SENT and record.replaces and not corrected:
+            evidence += FURTHER_PACK
         forecast_on = date.fromisoformat(values[field.name]) if field and field.ahead else None
         changes.added.append(NewFact(dated.fact, when, "", evidence, forecast_on))
     changes.outdated.extend(known.values())

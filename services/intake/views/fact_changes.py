@@ -6,6 +6,7 @@ What Lockgate did or saw itself, such as sending the pack or publishing, cannot 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.deadlines.facts import (
     BREACH_ENDS,
+    FURTHER_PACK,
     INFORMATION_REQUEST_FACTS,
     ClockFact,
     FactKind,
@@ -52,7 +53,7 @@ def _find_page(fact: ClockFact, times: Timeline, uow: UnitOfWork) -> str:
     if fact.kind is _F.COPIES_SENT:
         found = [one for one in holding(COPIES, fact.case, uow)[-1:] if one.outcome == "outside"]
     else:
-        found = uow.find(CaseRecord, case=fact.case, id=fact.evidence)
+        found = uow.find(CaseRecord, case=fact.case, id=fact.evidence.removesuffix(FURTHER_PACK))
     # Of the versions that replaced one, all but the last were taken back.
     while found and not found[0].holds:
         later = uow.find(CaseRecord, case=fact.case, replaces=found[0].id, order_by="recorded_at")

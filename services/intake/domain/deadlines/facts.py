@@ -118,6 +118,8 @@ FACTS = {
 
 ELSEWHERE = "elsewhere."
 """Begins the id of a fact from before its case was brought in; the id of its record follows."""
+FURTHER_PACK = ".further"
+"""Ends the evidence of a noted sending that is of a later pack, and so corrects no earlier one."""
 WITH_THE_PANEL = (FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED)
 DATED_BY_DAY = frozenset(
     {
@@ -312,6 +314,13 @@ def drop_taken_back(facts: Iterable[ClockFact]) -> list[ClockFact]:
     return [fact for fact in (*elsewhere, *here) if fact.id not in taken_back]
 
 
+def _corrects(fact: ClockFact, earlier: ClockFact) -> bool:
+    """Return whether a fact that can happen many times is a new date for an earlier one."""
+    if fact.evidence.endswith(FURTHER_PACK):
+        return earlier.evidence == fact.evidence
+    return all(one.evidence.startswith(_OF_A_RECORD) for one in (fact, earlier))
+
+
 def _takes_over(fact: ClockFact, earlier: ClockFact) -> bool:
     """Whether an earlier fact no longer holds, now that ``fact`` is recorded."""
     if fact.is_from_elsewhere and earlier.is_from_elsewhere:
@@ -325,8 +334,7 @@ def _takes_over(fact: ClockFact, earlier: ClockFact) -> bool:
     if earlier.kind is fact.kind is FactKind.LCSPR_PUBLISHED:
         return not (fact.evidence or earlier.evidence)  # only a typed day can be corrected
     if earlier.kind is fact.kind:
-        corrects = all(one.evidence.startswith(_OF_A_RECORD) for one in (fact, earlier))
-        return corrects or fact.kind not in _REPEATED
+        return _corrects(fact, earlier) or fact.kind not in _REPEATED
     is_resent = fact.kind is FactKind.SIN_SENT and earlier.kind is FactKind.PANEL_RECEIVED
     is_undone = _UNDOES.get(fact.kind) is earlier.kind
     return is_undone or (is_resent and earlier.recorded_at < fact.recorded_at)

@@ -1,12 +1,12 @@
 """What a person knows of the pack: that it went another way, that the Panel acknowledged it."""
 
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
 from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.decision.decisions import Decision, DecisionState, unsigned
-from services.intake.handlers.case_records import Kind, Recording
+from services.intake.handlers.case_records import Kind, Recording, values_of
 from services.intake.handlers.deadlines import timeline
 from services.intake.handlers.record_dates import Dated
 from services.intake.review.handlers.decision.completing import settle_cover
@@ -50,10 +50,15 @@ def _find_signing(at: Recording) -> datetime | None:
 
 
 def _is_about_another_pack(record: CaseRecord, at: Recording) -> bool:
-    """Return whether a decision was made since the record that this one replaces."""
+    """Return whether it is dated after a decision that was made since the record before it."""
     replaced = at.uow.get(CaseRecord, record.replaces)
-    decisions = at.uow.find(Decision, case=at.case)
-    return any(decision.made_at > replaced.recorded_at for decision in decisions)
+    (values,) = values_of([record], at.desk)
+    happened_at = datetime.fromisoformat(values.get("sent_at") or values["acknowledged_at"])
+    end_of_minute = happened_at + timedelta(minutes=1)  # People type a time to the minute.
+    return any(
+        replaced.recorded_at < decision.made_at < end_of_minute
+        for decision in at.uow.find(Decision, case=at.case)
+    )
 
 
 def _note_sending(_record: CaseRecord, values: Values, at: Recording) -> None:

@@ -303,3 +303,22 @@ def test_a_case_that_is_brought_in_does_not_end_before_its_last_step(site):
     """The refusal has both dates."""
     refused = bring_in(site.browser(MANAGER, Role.MANAGER), FINISHED | {"closed_on": "2025-01-06"})
     assert "6 January 2025 cannot be before Thursday 1 May 2025" in refused.json["detail"]
+
+
+def test_a_corrected_pack_that_goes_later_does_not_make_the_first_one_late(review):
+    """Its own date can still be changed, and taken back."""
+    manager = Manager(review, review.case)
+    manager.sends("pack-sent", {"way": "post", **boxes("sent_at", manager.now)})
+    review.on(2027, 2, 1)
+    version = review.open_for_signature(review.case)
+    for person in (LA, ICB, POLICE):
+        review.sign(version, person)
+    for _ in ("recorded", "changed"):
+        review.clock.move(days=1)
+        manager.sends("pack-sent", {"way": "post", **boxes("sent_at", manager.now)})
+        assert manager.clocks()["C5"]["stopped_on"] == "2026-12-10"
+    assert manager.reads("record").count("Replaced") == 1
+    for _ in ("changed", "recorded"):
+        take_back(manager, "Pack sent")
+    assert manager.clocks()["C5"]["stopped_on"] == "2026-12-10"
+    assert "The Panel does not have the signed pack" in manager.reads()
