@@ -322,3 +322,17 @@ def test_a_corrected_pack_that_goes_later_does_not_make_the_first_one_late(revie
         take_back(manager, "Pack sent")
     assert manager.clocks()["C5"]["stopped_on"] == "2026-12-10"
     assert "The Panel does not have the signed pack" in manager.reads()
+
+
+def test_the_reason_is_for_managers_and_partners(site, manager):
+    """A redaction officer sees only that the entry was taken back."""
+    site.add_person("per-officer")
+    with site.unit() as uow:
+        site.desk.staff.grant(
+            manager.case, "per-officer", Role.REDACTION_OFFICER, "", by=MANAGER, uow=uow
+        )
+    take_back(manager, "Notification sent")
+    history = f"/cases/{manager.case}/record"
+    assert "Wrong case" in site.browser(LA).get(history).text
+    for_officer = site.browser("per-officer").get(history).text
+    assert ("Taken back" in for_officer, "Wrong case" in for_officer) == (True, False)
