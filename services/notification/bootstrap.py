@@ -139,7 +139,10 @@ def consumers(vault: Vault, clock: Clock) -> dict[str, Consumer]:
         "guest.contact-changed": telling.on_contact_changed,
         **conversions.list_consumers(vault),
         "emails.chosen": on_emails_chosen,
-        "decision.completed": partial(packing.on_decision_completed, vault=vault, clock=clock),
+        **dict.fromkeys(
+            ("decision.completed", "decision.completed-after-sending"),
+            partial(packing.on_decision_completed, vault=vault, clock=clock),
+        ),
         "signatures.lapsed": partial(holding.on_signatures_lapsed, vault=vault, clock=clock),
         "pack.drafted": partial(drafts.on_pack_drafted, vault=vault),
         "panel.pack-noted": mailing.on_pack_noted,

@@ -235,6 +235,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         "copies.searched": on_copies_searched,
         "edition.paused": on_edition_paused,
         "family-hold.changed": on_family_hold_changed,
+        "family.not-told": on_family_hold_changed,
         "health-hold.changed": on_health_hold_changed,
     }
     return {

@@ -86,16 +86,9 @@ _SPECS: dict[tuple[str, int], EventSpec] = {}
 
 
 def _event(
-    event_type: str,
-    producer: str,
-    queues: tuple[str, ...],
-    added_later: Mapping[str, fields.Field[Any]] | None = None,
-    /,
-    **body: fields.Field[Any],
+    event_type: str, producer: str, queues: tuple[str, ...], **body: fields.Field[Any]
 ) -> None:
     bodies = [body]
-    if added_later:
-        bodies.append({**body, **added_later})
     if "audience" in body:  # version 2 takes labels with apostrophes and hyphens
         bodies.append(body | {"audience": _audience(RELATIVE_LABEL)})
     for version, members in enumerate(bodies, 1):
@@ -367,14 +360,12 @@ _event(
 )
 # Drafted: a version opened for signature, or its seats or signatories changed; `signatures` holds
 # the cover and no signature. Completed: every seat has signed one version. In both,
-# `sin_reference` is `_in-cover`: the reference is in the sealed cover. Version 2 of
-# `decision.completed` has `sent_at`: the pack has gone another way already.
+# `sin_reference` is `_in-cover`: the reference is in the sealed cover.
 for _of_a_pack in ("pack.drafted", "decision.completed"):
     _event(
         _of_a_pack,
         "intake",
         ("notification.work",),
-        {"sent_at": _instant()} if _of_a_pack == "decision.completed" else None,
         decision=_id(),
         version=_count(),
         object=_id(),
@@ -383,6 +374,20 @@ for _of_a_pack in ("pack.drafted", "decision.completed"):
         sin_reference=_id(),
         annexes=_ids(),
     )
+# As `decision.completed`, for a decision whose pack had gone another way by then.
+_event(
+    "decision.completed-after-sending",
+    "intake",
+    ("notification.work",),
+    decision=_id(),
+    version=_count(),
+    object=_id(),
+    signatures=_id(),
+    content_hash=_hash(),
+    sin_reference=_id(),
+    annexes=_ids(),
+    sent_at=_instant(),
+)
 # The manager recorded that a pack went another way, or that the Panel acknowledged it.
 _event(
     "panel.pack-noted",
@@ -441,14 +446,16 @@ _event(
 # A guest who was stored under the directory's key was moved to the case's key. Their contact
 # details are to follow.
 _event("guest.resealed", "intake", ("notification.work",), person=_id(), revision=_count())
-# Whether parallel proceedings keep anything new from the relatives' releases. Version 2 adds who is
-# not to be told yet: the whole family, or the people in `not_told`.
+# Whether parallel proceedings keep anything new from the relatives' releases. All may be told.
+_event("family-hold.changed", "intake", ("storage.facts",), held=_flag())
+# The same, while the whole family or the people in `not_told` are not to be told yet.
 _event(
-    "family-hold.changed",
+    "family.not-told",
     "intake",
     ("storage.facts",),
-    {"nobody_told": _flag(), "not_told": _ids()},
     held=_flag(),
+    nobody_told=_flag(),
+    not_told=_ids(),
 )
 # Whether an open subject access or freedom of information request forbids destruction.
 _event("request-hold.changed", "intake", ("storage.facts",), held=_flag())

@@ -75,8 +75,9 @@ class Outage:
         return [one.kind for one in known if one.kind.startswith("panel-")]
 
     def tasks(self) -> list[str]:
-        """Why deliveries wait for a person, as the case knows it."""
-        return [one.reason for one in self.desk.find(DeliveryNote) if one.reason]
+        """Why the pack waits for a person, as the case knows it. Emails have their own notes."""
+        notes = [note for note in self.desk.find(DeliveryNote) if not note.id.startswith("mail-")]
+        return [note.reason for note in notes if note.reason]
 
 
 @pytest.fixture
@@ -110,7 +111,7 @@ def test_outage_on_working_day_15_is_outlasted(outage: Outage):
     }
     assert outage.facts() == [FactKind.PANEL_SENT]
     early = outage.record("pack-acknowledged", "acknowledged_at", "16:00")
-    assert "must be after the pack was sent" in early.text
+    assert "(pack sent)" in early.text
     assert outage.record("pack-acknowledged", "acknowledged_at", "17:30").status_code == 303
     outage.passes(1)
     assert outage.facts() == [FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED]

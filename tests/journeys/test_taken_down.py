@@ -45,7 +45,7 @@ def test_published_then_a_blogger_re_identifies(at):
     assert partner.send(takedown, {**BLOG, "reason": ""}).status_code == 422
     assert partner.send(takedown, BLOG).status_code == 303
     assert at.is_gone()
-    assert at.mailed("taken-down") == [("dfe", ()), ("nspcc", ()), ("panel", ())]
+    assert at.mailed("taken-down") == [("dfe", ()), ("nspcc", ()), ("ofsted", ()), ("panel", ())]
     assert "Somebody can be identified" in at.words("taken-down")
     assert "Doyle" not in at.words("taken-down")
     assert "revised version" in at.refused("publication", CHECKS)
@@ -53,7 +53,7 @@ def test_published_then_a_blogger_re_identifies(at):
     revised = at.prove(at.hand_in(), REVISED)
     at.adds("publication-plan", {"outcome": "report", "planned_on": "2027-06-10"})
     earlier = {"way": "outside", "sent_on": "2027-03-25"}
-    assert "came down" in at.refused("publication-copies", earlier)
+    assert "cannot be before Tuesday 1 June" in at.refused("publication-copies", earlier)
     at.adds("publication-copies", BY_EMAIL)
     at.deliver()
     assert "10 June 2027" in at.refused("publication", CHECKS)

@@ -191,7 +191,7 @@ def test_what_is_not_six_digits_is_no_code(clock, code: str):
 
 
 def test_invitations_cannot_be_guessed(site: Site):
-    """A thousand guesses at links find none, and all look like a page that is not there."""
+    """A thousand guesses at links find none, and all get the page of a link that is over."""
     with site.units() as uow:
         directory.invite(
             site.ids["relative"], uow=uow, key=site.desk.key, clock=site.clock, by="test"
@@ -203,4 +203,4 @@ def test_invitations_cannot_be_guessed(site: Site):
         client.get(f"/invitations/{drawn.getrandbits(256):064x}").get_data() for _ in range(200)
     }
     assert len(seen) == 1
-    assert b"Page not found" in seen.pop()
+    assert b"This invitation cannot be used" in seen.pop()

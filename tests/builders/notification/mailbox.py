@@ -121,7 +121,8 @@ class MailSite(Site):
         signed = canonical({"cover": COVER, "signatures": signatures})
         room.vault.seal(event, ObjectContext(CASE, "dec-1", 1, "receipt"), [signed], actor)
         room.hear(
-            event, decision="dec-1", version=1, object="dec-1.1", signatures=event,
+            f"{event}-after-sending" if sent_at else event,
+            decision="dec-1", version=1, object="dec-1.1", signatures=event,
             content_hash=sha256(content).hexdigest(), sin_reference="SIN-2026-1",
             annexes=["doc-r", "doc-h"], **({"sent_at": sent_at} if sent_at else {}),
         )  # fmt: skip

@@ -15,7 +15,7 @@ from services.notification.domain.records import Delivery, DeliveryKind, Pack
 from services.notification.handlers import packing, sending
 from shared.adapters.database.unit_of_work import SqlUnits
 from shared.contracts.envelope import Event, canonical
-from shared.contracts.events import check_body, choose_version, spec
+from shared.contracts.events import check_body, spec
 from shared.crypto.receipts import sign_receipt, verify_receipt
 from shared.domain.ids import new_id
 from shared.ports.mail import Mail
@@ -150,12 +150,9 @@ class Room:
     def happen(self, event_type: str, **body: object) -> Event:
         """An event that is still on its way."""
         producer = spec(event_type, 1).producer
-        version = choose_version(event_type, body)
-        check_body(event_type, version, producer, body)
+        check_body(event_type, 1, producer, body)
         now, self.happened = self.clock.now(), self.happened + 1
-        return Event(
-            new_id("evt"), event_type, version, producer, now, CASE, "agg", self.happened, body
-        )
+        return Event(new_id("evt"), event_type, 1, producer, now, CASE, "agg", self.happened, body)
 
     def again(self, event: Event) -> None:
         """Consume an event, also once more."""

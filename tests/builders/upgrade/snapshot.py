@@ -163,10 +163,18 @@ def _lost_only_the_childs_name(before: Any, after: Any, place: str) -> bool:
     return bool(after == _ONLY_CHILD.sub("", before).removesuffix("; "))
 
 
+def _with_one_date(clock: dict[str, Any]) -> dict[str, Any]:
+    """Return an agency's deadline without the earlier date that only the manager was shown."""
+    if clock.get("code") != "C6" or "target_on" not in clock:
+        return clock
+    explanation = [line for line in clock["explanation"] if not line.startswith("Aim for ")]
+    return clock | {"target_on": clock["due_on"], "explanation": explanation}
+
+
 def find_losses(before: Any, after: Any, place: str = "") -> Iterator[str]:
     """Where ``after`` lacks or changes something. Further members and rows are no loss."""
     if isinstance(before, dict) and isinstance(after, dict):
-        for name, value in before.items():
+        for name, value in _with_one_date(before).items():
             yield from find_losses(value, after.get(name, ...), f"{place}.{name}")
     elif isinstance(before, list) and isinstance(after, list) and len(before) == len(after):
         for index, (old, new) in enumerate(zip(before, after, strict=True)):

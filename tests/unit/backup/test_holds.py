@@ -82,7 +82,7 @@ def test_an_ended_review_stays_down(at, restore, usual_form):
         decide(at, {hold: "end"})
     assert decide(at, {hold: "reopen"}) == 409
     assert at.is_gone()
-    assert len(at.mailed("taken-down")) == 3
+    assert len(at.mailed("taken-down")) == 4
     assert "This version was taken down" in at.refused("publication", CHECKS)
 
 

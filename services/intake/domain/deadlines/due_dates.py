@@ -196,18 +196,16 @@ def breach(aware_at: datetime, calendar: Calendar) -> Due:
 
 
 def latest_copy(publish_on: date, calendar: Calendar) -> date:
-    """C11: the last day to send the Panel, the Secretary of State and Ofsted their copies.
-
-    Publishing on a Saturday gains no time: the seventh working day must have come by then.
-    """
-    while not calendar.is_working(publish_on):
-        publish_on -= timedelta(days=1)
+    """C11: the last day to send the Panel, the Secretary of State and Ofsted their copies."""
     return subtract_working_days(publish_on, COPY_DAYS, calendar)
 
 
 def earliest_publication(copied_on: date, calendar: Calendar) -> date:
-    """C11: the first day to publish for which a last copy sent on ``copied_on`` is in time."""
-    day = copied_on
+    """C11: the first day to publish for which a last copy sent on ``copied_on`` is in time.
+
+    Counting back alone would allow the Saturday after the sixth working day.
+    """
+    day = add_working_days(copied_on, COPY_DAYS, calendar)
     while latest_copy(day, calendar) < copied_on:
         day += timedelta(days=1)
     return day

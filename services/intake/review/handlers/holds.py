@@ -289,12 +289,12 @@ def announce_family_holds(case: str, uow: UnitOfWork) -> None:
     """Tell storage which relatives' releases nothing new may join."""
     uow.save(uow.get(Case, case))  # Of two changes at once, one must come again and see the other.
     not_told = {record.about for record in list_not_told(case, uow)}
-    body = {
-        "held": bool(_hold_by_proceedings(case, FAMILY, uow)),
-        "nobody_told": "" in not_told,
-        "not_told": sorted(not_told - {""}),
-    }
-    uow.emit("family-hold.changed", case=case, aggregate=f"{case}.family-hold", body=body)
+    body: dict[str, bool | list[str]] = {"held": bool(_hold_by_proceedings(case, FAMILY, uow))}
+    if not_told:
+        body |= {"nobody_told": "" in not_told, "not_told": sorted(not_told - {""})}
+    # Each of the two says all that holds now. They share an aggregate, so the newest counts.
+    event = "family.not-told" if not_told else "family-hold.changed"
+    uow.emit(event, case=case, aggregate=f"{case}.family-hold", body=body)
 
 
 def announce_request_hold(at: Recording) -> None:

@@ -74,14 +74,15 @@ def reconcile(review):
 
 
 def test_c11_and_the_first_lawful_day_agree_for_every_day_of_three_years():
-    """Copies are in time exactly for the days from the first lawful one, seven working days on."""
+    """A day is lawful once the copies are in time for it and the seventh working day has come."""
     for sent in DAYS:
         first, worked = due_dates.earliest_publication(sent, ENGLAND), 0
         for planned in (sent + timedelta(days=n) for n in range(20)):
             in_time = sent <= due_dates.copies(planned, ENGLAND).due_on
+            assert in_time == (worked >= 7), (sent, planned)
             worked += ENGLAND.is_working(planned)
-            # The day of the copies does not count, and the seventh working day after it has come.
-            assert in_time == (planned >= first) == (worked >= 8), (sent, planned)
+            has_seventh_come = worked - ENGLAND.is_working(sent) >= 7
+            assert (planned >= first) == (in_time and has_seventh_come), (sent, planned)
 
 
 def test_a_stage_is_late_exactly_when_it_took_more_days_than_allowed():

@@ -112,13 +112,14 @@ def test_a_reason_ends_only_when_the_manager_lifts_it(site) -> None:
     for who in ("family", MOTHER):
         site.manager.send(f"/cases/{site.case}/family-may-be-told", {"who": who})
     assert "Not told yet" not in site.page()
-    told = [event.body for event in site.events("family-hold.changed")]
+    told = [event.body for event in site.events("family.not-told")]
     assert [(body["nobody_told"], body["not_told"]) for body in told] == [
         (True, []),
         (True, [MOTHER]),
         (False, [MOTHER]),
-        (False, []),
     ]
+    (lifted,) = site.events("family-hold.changed")
+    assert (lifted.sequence, lifted.body) == (4, {"held": False})
     site.remind(days=30)
     assert not site.notices()
 
@@ -127,9 +128,7 @@ def test_storage_hears_of_a_reason_that_an_earlier_release_stored(site) -> None:
     """No new record is needed."""
     site.not_yet(FATHER)
     next(tick for tick in site.service.ticks if tick.name == "intake.announce-not-told").run()
-    assert [event.body["not_told"] for event in site.events("family-hold.changed")] == [
-        [FATHER]
-    ] * 2
+    assert [event.body["not_told"] for event in site.events("family.not-told")] == [[FATHER]] * 2
 
 
 def test_a_translators_file_goes_as_the_letter_with_its_language(site) -> None:

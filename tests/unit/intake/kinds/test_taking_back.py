@@ -265,7 +265,8 @@ def test_a_signed_pack_on_hold_that_went_another_way_is_not_sent_again(site, man
     manager.sends("pack-sent", sent | {"before_signing": "yes"})
     assert "on hold" not in manager.reads()
     assert manager.clocks()["C10"]["state"] == "running"
-    assert [bool(one.body["sent_at"]) for one in site.events("decision.completed")] == [True]
+    assert len(site.events("decision.completed-after-sending")) == 1
+    assert site.events("decision.completed") == []
     assert take_back(manager, "Pack sent").location.endswith("/pack")
 
 

@@ -48,7 +48,7 @@ def test_not_told_yet_holds_one_place_in_the_family_but_not_an_answer(room: Room
     father = "FAMILY:Father A"
     room.grant("mem-1", "per-1", MOTHER)
     room.grant("mem-2", "per-2", father)
-    room.hear("family-hold.changed", held=False, nobody_told=False, not_told=["per-2"])
+    room.hear("family.not-told", held=False, nobody_told=False, not_told=["per-2"])
     room.hear("membership.revoked", membership="mem-2", person="per-2")
     room.grant("mem-3", "per-3", father)
     room.hear("edition.proved", **room.edition("ed-1", MOTHER))

@@ -139,8 +139,11 @@ def complete_if_signed(decision_id: str, uow: UnitOfWork, desk: Desk) -> None:
     )
     complete = replace(decision, state=DecisionState.COMPLETE, held_at=None, signatures=sealed)
     uow.save(replace(complete, completed_at=completed_at))
-    sent = {"sent_at": sending.happened_at.isoformat()} if sending else {}
-    _announce("decision.completed", decision, sealed, uow, **sent)
+    if sending:
+        sent_at = sending.happened_at.isoformat()
+        _announce("decision.completed-after-sending", decision, sealed, uow, sent_at=sent_at)
+    else:
+        _announce("decision.completed", decision, sealed, uow)
     if not decision.is_correction:
         _tell_the_clocks(version, signed_at, uow, desk)
 
