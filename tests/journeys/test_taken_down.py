@@ -101,4 +101,4 @@ def test_a_real_edition_is_public_until_the_register_learns_a_word_in_it(lockgat
     changed = {"register": {**register, "case": story.case}, "base_version": 1}
     story.players["redaction-officer"].api("PUT", f"/redaction{path}/register", json=changed)
     wait_for("the takedown", lambda: public(review["download"]).status_code == 404)
-    wait_for("its notices", lambda: len(gone("taken-down")) == 3)
+    wait_for("its notices", lambda: len(gone("taken-down")) == 4)
