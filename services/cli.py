@@ -37,6 +37,8 @@ from shared.system.cores import ONE_THREAD, count_cores
 from shared.system.heap import share_heaps
 from shared.version import __version__
 
+_LOST = ("root-key-lost", "site-data-lost")
+
 
 class _Group(click.Group):
     """Prints the errors Lockgate raises on purpose as one line; anything else is a defect."""
@@ -48,7 +50,7 @@ class _Group(click.Group):
             click.echo(f"lockgate: {error.message} [{error.code}]", err=True)
             for name, value in sorted(error.facts.items()):
                 click.echo(f"  {name}: {value}", err=True)
-            if error.facts.get("reason") == "pin-refused" or error.code == "root-key-lost":
+            if error.facts.get("reason") == "pin-refused" or error.code in _LOST:
                 ctx.exit(78)  # EX_CONFIG, which the systemd units do not restart
             ctx.exit(2 if error.family == "invalid" else 1)
 

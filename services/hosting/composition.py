@@ -56,6 +56,7 @@ from services.storage.domain.records import CaseKey, UnmovedKey
 from services.storage.domain.retention import Rules
 from services.storage.handlers.audit import viewings
 from services.storage.handlers.reader import released
+from services.storage.sealing.case_keys import DIRECTORY
 from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.log import Log
 from services.storage.transparency.publishing import Publishing
@@ -77,7 +78,7 @@ from shared.crypto.keys import public_key_from_pem, public_key_to_pem
 from shared.crypto.notes import NoteSigner
 from shared.crypto.recipients import Recipient
 from shared.domain.access.policy import Target
-from shared.domain.errors import Invalid
+from shared.domain.errors import Conflict, Invalid
 from shared.observe import trace
 from shared.observe.log import logger
 from shared.observe.sandbox import CountedSandbox
@@ -85,6 +86,7 @@ from shared.ports.bus import Bus
 from shared.ports.case_holds import CaseStanding, FindStanding
 from shared.ports.clock import Clock
 from shared.ports.identity_provider import IdentityProvider
+from shared.ports.keyring import Keyring
 from shared.ports.keys import Keys
 from shared.ports.mailings import ReadMailings, refuse_mailings
 from shared.ports.page_facts import FindReturns, FindSender, Returns, ask_nobody
@@ -278,12 +280,13 @@ def build_storage(
     find_token_holder: FindTokenHolder = find_no_holder,
 ) -> tuple[Service, StorageVault]:
     """Storage and its vault, with the directory's key made."""
-    _settle_folders(ground.settings, units)
+    keyring = compose.open_keyring(ground.settings)
+    _settle_folders(ground.settings, units, keyring)
     service, vault = storage.build(
         units=units,
         blobs=compose.open_blobs(ground.settings),
         keys=keys,
-        keyring=compose.open_keyring(ground.settings),
+        keyring=keyring,
         clock=ground.clock,
         log_key=ground.identity.private[LOG_KEY],
         bundles_key=ground.identity.private[BUNDLES_KEY],
@@ -309,12 +312,22 @@ def build_storage(
     return service, vault
 
 
-def _settle_folders(settings: Settings, units: SqlUnits) -> None:
-    """Make the folders of objects and keyring before they hold anything, and never afterwards."""
+def _settle_folders(settings: Settings, units: SqlUnits, keyring: Keyring) -> None:
+    """Make the folders of objects and keyring before they hold anything, and never afterwards.
+
+    Raises Conflict ``site-data-lost`` if the keyring has cases and the database has no key at all.
+    """
     with units() as uow:
-        fresh = not uow.count(CaseKey) or uow.count(UnmovedKey) > 0
-    if fresh:
-        compose.make_folders(settings)
+        is_empty, has_unmoved_keys = not uow.count(CaseKey), uow.count(UnmovedKey) > 0
+    if is_empty or has_unmoved_keys:
+        compose.make_own_folders(settings)
+    # The directory's key is made first, and reaches the keyring a moment before the database.
+    if is_empty and {*keyring.cases(), *keyring.graves()} - {DIRECTORY}:
+        raise Conflict(
+            "site-data-lost",
+            "The database is empty, but the keyring or its mirror holds the keys of a site. Mount "
+            "the data's disk, or restore the site: docs/runbooks/restore.md",
+        )
     compose.keep_folders(settings)
 
 

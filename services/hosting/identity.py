@@ -29,6 +29,7 @@ from shared.crypto.keys import (
 )
 from shared.domain.errors import Conflict, Invalid
 from shared.files.durable import data_folder, keep_first, write_whole
+from shared.files.listing import list_matches
 from shared.ports.keys import Keys
 
 LOG_KEY = "log"
@@ -86,7 +87,7 @@ def on_one_machine(folder: Path, keys: Keys) -> Identity:
 
 def plain_secrets(folder: Path, keys: Keys) -> dict[str, bytes]:
     """The secrets that a folder holds wrapped, by name, for a backup that seals them itself."""
-    found = sorted(folder.glob(f"*{_WRAPPED}"))
+    found = _list_wrapped(folder)
     names = [path.name.removesuffix(_WRAPPED) for path in found]
     return {
         name: keys.unwrap(path.read_bytes(), _context(name))
@@ -102,11 +103,16 @@ def keep_secret(folder: Path, name: str, secret: bytes, keys: Keys) -> None:
 
 def rewrap_secrets(folder: Path, keys: Keys) -> None:
     """Wrap the secrets of a folder under the current root key, where another wraps them."""
-    for path in sorted(folder.glob(f"*{_WRAPPED}")):
+    for path in _list_wrapped(folder):
         wrapped, context = path.read_bytes(), _context(path.name.removesuffix(_WRAPPED))
         if keys.wrapped_by(wrapped) != keys.root_id:
             with data_folder():
                 write_whole(path, [keys.wrap(keys.unwrap(wrapped, context), context)])
+
+
+def _list_wrapped(folder: Path) -> list[Path]:
+    with data_folder():
+        return list_matches(folder, f"*{_WRAPPED}")
 
 
 def _context(name: str) -> bytes:

@@ -41,6 +41,11 @@ def is_share_missing(place: Path) -> bool:
     return any(map(_is_network_type, kinds)) and find_share_server(place) is None
 
 
+def is_below_share(place: Path) -> bool:
+    """Return whether a share is mounted at the path or above it, without asking its server."""
+    return _is_network_type(_find_expected_type(place, _read_table(MOUNTED)))
+
+
 def find_share_server(place: Path) -> str | None:
     """Return the server of the network share on which a folder is, or would be made.
 

@@ -23,6 +23,7 @@ from shared.adapters.bus.rabbit_rights import excess_and_lack
 from shared.adapters.bus.sql import ROOM, SqlBus
 from shared.adapters.database.engines import open_engine
 from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keyring.outages import WatchedCopy
 from shared.adapters.keyring.stores import (
     ErasableBlobs,
     ErasableFolder,
@@ -41,10 +42,12 @@ from shared.adapters.mail.smtp import SmtpMail, smtp_place
 from shared.adapters.scanner_clamd import ClamdScanner, clamd_address
 from shared.adapters.scanner_none import NoScanner
 from shared.adapters.spans_otlp import OtlpSpans
-from shared.domain.errors import Conflict, Invalid
+from shared.domain.errors import Conflict, Invalid, Unavailable
 from shared.domain.loopback import is_loopback
 from shared.domain.organisations.bodies import Body
-from shared.files.durable import data_folder, keep_first
+from shared.files.durable import advice, data_folder, keep_first
+from shared.files.listing import is_there, list_matches
+from shared.files.mounts import is_below_share
 from shared.observe.trace import hand_to
 from shared.ports.blobs import Blobs
 from shared.ports.bus import Bus
@@ -107,7 +110,7 @@ def open_blobs(settings: Settings) -> Blobs:
     parts = urlsplit(settings.blobs_url)
     if parts.scheme in ("", "file"):
         place = _path(settings.blobs_url, settings.under_data("blobs"))
-        return FolderBlobs(place, time.time(), make=_may_make(settings))
+        return FolderBlobs(place, time.time(), make=is_before_first_start(settings))
     if parts.scheme in ("s3+https", "s3+http"):
         return _bucket(S3Blobs, settings.blobs_url, settings)
     raise _unknown("blobs_url")
@@ -116,20 +119,23 @@ def open_blobs(settings: Settings) -> Blobs:
 def make_buckets(settings: Settings) -> int:
     """Make the buckets and folders of objects and keyring that are not there; how many there are.
 
-    For whoever sets an installation up: a service never makes a bucket, and no folder once there is
-    a case, because an empty one where a full one was expected must not go unnoticed.
+    For whoever sets an installation up: a service never makes a bucket or a mirror, and no folder
+    once there is a case, because an empty one where a full one was expected must not go unnoticed.
     """
-    stores = _stores(settings)
+    stores = [open_blobs(settings), *keyring_stores(settings)]
     for store in stores:
         if isinstance(store, S3Blobs):
             store.make_bucket()
-    make_folders(settings)
+        elif isinstance(store, FolderBlobs):
+            store.make()
     return len(stores)
 
 
-def make_folders(settings: Settings) -> None:
-    """Make the folders of objects and keyring that are not there."""
-    for store in _stores(settings):
+def make_own_folders(settings: Settings) -> None:
+    """Make the folder of objects, and the keyring's if it is in the data folder."""
+    copies = zip(_list_keyring_urls(settings), keyring_stores(settings), strict=True)
+    own_copies = [store for url, store in copies if _is_in_data_folder(url, settings)]
+    for store in (open_blobs(settings), *own_copies):
         if isinstance(store, FolderBlobs):
             store.make()
 
@@ -139,17 +145,15 @@ def keep_folders(settings: Settings) -> None:
 
     Raises Unavailable ``data-folder-unavailable``.
     """
-    if _may_make(settings):
+    if is_before_first_start(settings):
         with data_folder():
             keep_first(settings.under_data(_IN_USE), b"")
 
 
-def _may_make(settings: Settings) -> bool:
-    return not settings.under_data(_IN_USE).exists()
-
-
-def _stores(settings: Settings) -> list[Blobs]:
-    return [open_blobs(settings), *keyring_stores(settings)]
+def is_before_first_start(settings: Settings) -> bool:
+    """Return whether no start has used this data folder; raises as ``keep_folders`` does."""
+    with data_folder():
+        return not is_there(settings.under_data(_IN_USE))
 
 
 def _bucket[Bucket: S3Blobs](
@@ -196,7 +200,7 @@ def _s3_place(url: str, access_key: str, secret_key_file: Path | None) -> S3Plac
     )
 
 
-def open_keyring(settings: Settings) -> BlobKeyring:
+def open_keyring(settings: Settings, *, fills_new_mirrors: bool = False) -> BlobKeyring:
     """The wrapped case keys, in one copy or more.
 
     Raises Invalid ``keyring-place`` when a copy lies in the object store, with the databases, or
@@ -206,7 +210,7 @@ def open_keyring(settings: Settings) -> BlobKeyring:
         _place(settings.blobs_url, settings.under_data("blobs")),
         _place(settings.database_url, settings.under_data("databases")),
     ]
-    urls = (settings.keyring_url, *settings.keyring_mirrors)
+    urls = _list_keyring_urls(settings)
     places = [_place(url, settings.under_data("keyring")) for url in urls]
     for number, place in enumerate(places):
         if any(_share(place, other) for other in (*backed_up, *places[:number])):
@@ -214,7 +218,22 @@ def open_keyring(settings: Settings) -> BlobKeyring:
                 "keyring-place",
                 "Each copy of the keyring needs a place of its own, apart from what is backed up.",
             )
-    return BlobKeyring(*keyring_stores(settings))
+    copies: list[ErasableBlobs] = []
+    for url, store in zip(urls, keyring_stores(settings), strict=True):
+        # If the data folder's disk is slow, so is everything else, and there is nothing to gain.
+        is_watched = len(urls) > 1 and not _is_in_data_folder(url, settings)
+        copies.append(WatchedCopy(store, copies) if is_watched else store)
+    return BlobKeyring(*copies, fills_new_mirrors=fills_new_mirrors)
+
+
+def _list_keyring_urls(settings: Settings) -> tuple[str, ...]:
+    return (settings.keyring_url, *settings.keyring_mirrors)
+
+
+def _is_in_data_folder(keyring_url: str, settings: Settings) -> bool:
+    if urlsplit(keyring_url).scheme not in ("", "file"):
+        return False
+    return _path(keyring_url, settings.under_data("keyring")).is_relative_to(settings.data_dir)
 
 
 def keyring_stores(settings: Settings) -> list[ErasableBlobs]:
@@ -226,7 +245,7 @@ def keyring_stores(settings: Settings) -> list[ErasableBlobs]:
 
 def list_keyring_folders(settings: Settings) -> list[Path]:
     """Return the folder of each copy of the keyring that is in one. It need not be there."""
-    urls = (settings.keyring_url, *settings.keyring_mirrors)
+    urls = _list_keyring_urls(settings)
     default = settings.under_data("keyring")
     return [_path(url, default) for url in urls if urlsplit(url).scheme in ("", "file")]
 
@@ -235,7 +254,9 @@ def _keyring_store(url: str, settings: Settings, setting: str) -> ErasableBlobs:
     scheme = urlsplit(url).scheme
     if scheme in ("", "file"):
         place = _path(url, settings.under_data("keyring"))
-        return ErasableFolder(place, time.time(), make=_may_make(settings))
+        # Anywhere else, an empty folder may be the mount point of the real copy.
+        may_make = _is_in_data_folder(url, settings) and is_before_first_start(settings)
+        return ErasableFolder(place, time.time(), make=may_make)
     if scheme in ("s3+https", "s3+http"):
         key, secret = settings.keyring_access_key, settings.keyring_secret_key_file
         return _bucket(ErasableS3, url, settings, key, secret)
@@ -249,7 +270,8 @@ def _place(url: str, default: Path) -> str:
         return f"{parts.netloc}{parts.path.rstrip('/')}/"
     if parts.scheme in ("", "file", "sqlite"):
         path = _path(f"file://{parts.path}", default) if url else default
-        return f"{path.resolve()}/"
+        # Following links on a share would wait for its server.
+        return f"{path if is_below_share(path) else path.resolve()}/"
     return f"{url}/"
 
 
@@ -298,28 +320,44 @@ def is_root_key_lost(
     ``backups`` is their folder, for a caller that knows it. Without ``opens_stores`` nothing is
     written, and no bucket is asked.
 
-    Raises Unavailable if no copy of the keyring answers, and as ``open_keyring`` does.
+    Raises Unavailable if a copy of the keyring does not answer, and as ``open_keyring`` does.
     """
     if has_root():
         return False
-    has_backups = backups is not None and any(backups.glob("backups/*"))
+    has_backups = backups is not None and _has_backups(backups)
     was_used = has_backups or _has_keyring_been_used(settings, opens_stores=opens_stores)
     # Asked again, because another process may have made the first keys meanwhile.
     return was_used and not has_root()
 
 
+def _has_backups(folder: Path) -> bool:
+    try:
+        return bool(list_matches(folder, "backups/*"))
+    except OSError as error:
+        said = f"The backups' folder cannot be read. {advice(error)}"
+        raise Unavailable("blob-unavailable", said, errno=error.errno) from error
+
+
 def _has_keyring_been_used(settings: Settings, *, opens_stores: bool) -> bool:
-    if opens_stores:
-        keyring = open_keyring(settings)
-        if keyring.cases() or keyring.graves():
-            return True
-    # A folder that has lost the mark of a store does not answer, but may still hold keys.
-    return any(map(has_trace_of_a_case, list_keyring_folders(settings)))
+    if not opens_stores:
+        return any(map(has_trace_of_a_case, list_keyring_folders(settings)))
+    keyring = open_keyring(settings)
+    if keyring.cases() or keyring.graves():
+        return True
+    for name, error in keyring.find_unlisted().items():
+        raise Unavailable(
+            "keyring-unavailable",
+            f"There is no root key, and {name} of the keyring cannot show that the site is new. "
+            f"{error.message} If the site has had cases, see docs/runbooks/restore.md",
+            copy=name,
+        ) from error
+    return False
 
 
 def _refuse_lost_root_file(settings: Settings) -> None:
     if file := root_file(settings):
-        _refuse_lost_root(settings, file.exists)
+        with data_folder():
+            _refuse_lost_root(settings, partial(is_there, file))
 
 
 def _refuse_lost_root(settings: Settings, has_root: Callable[[], bool]) -> None:

@@ -399,7 +399,7 @@ def test_a_local_mirror_is_moved_to_a_share(site, share):
     with serving(site.machine):
         site.run(f"systemctl stop lockgate; {find_command('install.md', 'find /srv')}")
         site.run(with_share(MOUNT_SHARE, share))
-        site.run_in_shell(".venv/bin/lockgate make-buckets")
+        site.run_in_shell(".venv/bin/lockgate make-buckets --new-copy")
         site.run("systemctl restart lockgate")
         site.check(is_upgraded=True)
         assert "ok        keyring mirror" in site.ask_doctor()
@@ -420,7 +420,7 @@ def do_without_the_share(site: Site) -> None:
     said = site.ask_doctor()
     assert "broken    keyring: mirror-1: cannot accept a key" in said
     assert "attention keyring mirror" in said
-    assert "not mounted" in site.run_in_shell("! .venv/bin/lockgate make-buckets")
+    assert "not mounted" in site.run_in_shell("! .venv/bin/lockgate make-buckets --new-copy")
     manager, form = site.story.players["manager"], {"guidance": "WT2026"}
     with site.browsing():
         browser = manager.browser()
@@ -432,6 +432,13 @@ def do_without_the_share(site: Site) -> None:
         assert list((site.machine.root / "srv/lockgate-mirror").iterdir()) == []
         site.run("mount /srv/lockgate-mirror")
         assert "/cases/case-" in send().url
+
+
+def do_with_a_silent_share(site: Site) -> None:
+    """Restart the site while its share is mounted, and its server says nothing."""
+    site.run("kill -STOP $(pgrep -x socat); timeout 90 systemctl restart lockgate")
+    site.check(is_upgraded=True)
+    site.run("kill -CONT $(pgrep -x socat); systemctl restart lockgate")
 
 
 def test_a_lost_machine_is_replaced(folder, image, published, share, monkeypatch):
@@ -449,6 +456,7 @@ def test_a_lost_machine_is_replaced(folder, image, published, share, monkeypatch
             shutil.copy(machine.root / name, elsewhere)
         machine.control("reboot")
         assert "ok        keyring mirror" in site.ask_doctor()
+        do_with_a_silent_share(site)
         do_without_the_share(site)
         site.upload("The officer called again, and spoke to a neighbour.")
         machine.run("systemctl start lockgate-backup.service")

@@ -35,6 +35,7 @@ from shared.crypto.recipients import RecipientSecret
 from shared.crypto.root import protect_root, root_key_id
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 from shared.files.durable import advice, data_folder, keep_first
+from shared.files.listing import list_files_below
 from shared.files.mounts import is_unmounted
 from shared.ports.keys import Keys
 from shared.runtime.compose import open_blobs, open_database, open_keyring, open_keys, root_files
@@ -293,11 +294,12 @@ def _revision(service: str, engine: Engine) -> str:
 def _files(settings: Settings) -> Files:
     """Signing keys, secrets, and what witnesses said of the log; never a root key."""
     keys = settings.under_data("keys")
-    found = {
-        f"keys/{path.relative_to(keys)}": path.read_bytes()
-        for path in sorted(keys.rglob("*"))
-        if path.suffix in _KEY_FILES and path.is_file()
-    }
+    with data_folder():
+        found = {
+            f"keys/{path.relative_to(keys)}": path.read_bytes()
+            for path in list_files_below(keys)
+            if path.suffix in _KEY_FILES
+        }
     secrets = plain_secrets(keys, open_keys(settings))
     found |= {f"{SECRET}{name}": secret for name, secret in secrets.items()}
     kept = {

@@ -1,12 +1,13 @@
 """Whether a site could run with some answers. Nothing is written or stopped here."""
 
+import errno
 import ipaddress
 import os
 import ssl
 import stat
 import sys
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import fields, replace
 from datetime import UTC, datetime
 from pathlib import Path
@@ -24,7 +25,9 @@ from services.intake.review.handlers.rapid_review.sections_file import load_sect
 from services.redaction.engine.papers.logo import load_logo
 from shared.adapters.mail.smime import read_certificate
 from shared.crypto.document_keys import operator_document_key
-from shared.domain.errors import Conflict, Invalid, LockgateError
+from shared.domain.errors import Conflict, Invalid, LockgateError, Unavailable
+from shared.files.durable import data_folder
+from shared.files.listing import list_matches
 from shared.files.mounts import find_share_server, is_unmounted
 from shared.runtime import compose
 from shared.settings import Settings, read_secret, variable
@@ -100,6 +103,7 @@ def check_root_key(site: str, settings: Settings) -> None:
 
 def _is_missing_key_lost(site: str, settings: Settings) -> bool:
     """Ask as the start will, but open no store: root would own the folders that were made."""
+    is_shared = has_user() and any(map(find_share_server, compose.list_keyring_folders(settings)))
 
     def ask() -> bool:
         # Root has seen that there is no key. The site's user may not be let in to look yet.
@@ -107,9 +111,13 @@ def _is_missing_key_lost(site: str, settings: Settings) -> bool:
             settings, has_root=lambda: False, backups=name_backups(site), opens_stores=False
         )
 
-    if ask():
-        return True
-    if has_user() and any(map(find_share_server, compose.list_keyring_folders(settings))):
+    try:
+        if ask():
+            return True
+    except Unavailable as error:
+        if not (is_shared and error.facts.get("errno") == errno.EACCES):
+            raise
+    if is_shared:
         with acting_as_site():  # a share may show root nothing
             return ask()
     return False
@@ -145,10 +153,9 @@ def check_pilot_is_empty() -> None:
 
 def _list_key_sets(keyring: Path) -> set[str]:
     """Return the cases with a key in a keyring's folder. Opening it as a store could change it."""
-    keys = list(keyring.glob("cases/*/keys/*"))
-    if not keys and has_user() and find_share_server(keyring) is not None:
-        with acting_as_site():  # a share may show root nothing
-            keys = list(keyring.glob("cases/*/keys/*"))
+    is_shared = has_user() and find_share_server(keyring) is not None
+    with data_folder(), acting_as_site() if is_shared else nullcontext():  # root may be kept out
+        keys = list_matches(keyring, "cases/*/keys/*")
     return {key.parents[1].name for key in keys}
 
 

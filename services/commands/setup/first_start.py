@@ -10,14 +10,18 @@ from services.commands.accounts.add_administrator import (
     invite_administrator,
     reset_link,
 )
+from services.commands.stores.make_buckets import prepare_stores
 from services.intake.people.handlers.colleagues import find_account
 from services.intake.people.records import Person
 from shared.domain.errors import Conflict, LockgateError
+from shared.runtime import compose
 from shared.settings import Settings, load_settings
 
 
 def _invite(settings: Settings, name: str, email: str) -> str:
     """A new link each time until somebody has used one. No account is ever reset."""
+    if compose.is_before_first_start(settings):
+        prepare_stores(settings, warn=click.echo)
     try:
         with front_desk(settings) as desk, desk.uow_factory() as uow:
             people, is_known = uow.find(Person), find_account(email, uow, desk)

@@ -24,16 +24,22 @@ def migrate(service: str) -> None:
 
 
 @click.command(name="make-buckets")
-def make_buckets() -> None:
+@click.option(
+    "--new-copy",
+    is_flag=True,
+    help="Make and fill a new copy of a keyring that is in use. Not for a copy that is only away.",
+)
+def make_buckets(*, new_copy: bool) -> None:
     """Make the buckets and folders of the object store and of the keyring that are not there.
 
-    A new copy of the keyring is filled from the others. Do not run this while a copy's disk or
-    share is only away: its empty mount point would take its place.
+    A copy of the keyring that lacks some keys is filled from the others.
     """
     from services.commands.stores.make_buckets import prepare_stores
     from shared.settings import load_settings
 
-    places = prepare_stores(load_settings(), warn=lambda text: click.echo(text, err=True))
+    places = prepare_stores(
+        load_settings(), warn=lambda text: click.echo(text, err=True), allows_new_copy=new_copy
+    )
     click.echo(f"{places} places of objects and keys are there")
 
 

@@ -6,19 +6,36 @@ from services.storage.domain.key_sets import case_of
 from services.storage.domain.records import KeyState
 from services.storage.fsck import layout
 from services.storage.fsck.tables import UnreadableError, open_tables
-from shared.domain.errors import LockgateError
+from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keyring.stores import is_absent
+from shared.domain.errors import Conflict, LockgateError, Unavailable
 from shared.runtime import compose
 from shared.settings import Settings
 
 _RUNBOOK = "docs/runbooks/keys.md#replacing-a-copy-of-the-keyring"
 
 
-def prepare_stores(settings: Settings, warn: Callable[[str], None]) -> int:
-    """Make the missing buckets and folders, fill the keyring's, and return how many there are."""
-    keyring = compose.open_keyring(settings)
-    new_copies = keyring.find_empty()
+def prepare_stores(
+    settings: Settings, warn: Callable[[str], None], *, allows_new_copy: bool = False
+) -> int:
+    """Make the missing buckets and folders, fill the keyring's, and return how many there are.
+
+    Raises Conflict ``keyring-copy-new`` for a new copy of a used keyring, unless that is allowed,
+    and Unavailable if a copy cannot say whether it is empty.
+    """
+    keyring = compose.open_keyring(settings, fills_new_mirrors=allows_new_copy)
+    empty_copies = _find_empty_copies(keyring)
     # Counted first: a running Lockgate certifies these as soon as the new copy answers.
-    waiting = _count_waiting_destructions(settings) if new_copies else None
+    waiting = _count_waiting_destructions(settings) if empty_copies else None
+    is_used = len(empty_copies) < len(keyring.copies) or waiting is not None
+    new_copies = empty_copies if is_used else []
+    if new_copies and not allows_new_copy:
+        raise Conflict(
+            "keyring-copy-new",
+            f"The keyring is in use, but {' and '.join(new_copies)} is missing or empty. If its "
+            "disk or share is only away, mount it. To make a new copy there, run this command "
+            f"with --new-copy: {_RUNBOOK}",
+        )
     places = compose.make_buckets(settings)
     # Said before the filling, after which nothing shows that the copy was new.
     for name in new_copies:
@@ -27,6 +44,17 @@ def prepare_stores(settings: Settings, warn: Callable[[str], None]) -> int:
         for name in keyring.reconcile().outstanding:
             warn(f"{name} could not be brought up to date. Run lockgate doctor to see why.")
     return places
+
+
+def _find_empty_copies(keyring: BlobKeyring) -> list[str]:
+    """Return the copies that are not there, or hold nothing. Any other fault is raised."""
+    unlisted = keyring.find_unlisted()
+    for name, error in unlisted.items():
+        if not is_absent(error):
+            said = f"{name} of the keyring does not answer, so nothing was made. {error.message}"
+            raise Unavailable("keyring-unavailable", said, copy=name) from error
+    empty = {*unlisted, *keyring.list_empty_copies()}
+    return [name for name in keyring.copies if name in empty]
 
 
 def _count_waiting_destructions(settings: Settings) -> int | None:

@@ -30,6 +30,9 @@ class KeyringWatch:
         """Ask every copy, and record the start of a lasting outage, or its end."""
         now = self._vault.clock.now()
         if not self._vault.ring.keyring.away():
+            if self._away_since is not None:
+                # The copy may have tombstones that nothing else knows of, and lack some too.
+                self._vault.tend()
             self._away_since = None
             self._record(_BACK)
         elif self._away_since is None:

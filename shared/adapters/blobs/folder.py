@@ -43,8 +43,7 @@ class FolderBlobs:
         self._root = root
         if make:
             self.make()
-        with suppress(FileNotFoundError), _errors():
-            self._sweep(now)
+        self._sweep(now)
 
     def make(self) -> None:
         """Make the folder a store; idempotent."""
@@ -153,12 +152,14 @@ class FolderBlobs:
             "blob-unavailable",
             "The folder of a store is empty or is not there. Mount its disk. If it is a new one, "
             "run lockgate make-buckets.",
+            is_absent=True,
         )
 
     def _sweep(self, now: float) -> None:
-        for entry in os.scandir(self._root / _TEMPORARY):
-            if now - entry.stat(follow_symlinks=False).st_mtime > _STALE_SECONDS:
-                Path(entry.path).unlink(missing_ok=True)
+        with suppress(FileNotFoundError), _errors():
+            for entry in os.scandir(self._root / _TEMPORARY):
+                if now - entry.stat(follow_symlinks=False).st_mtime > _STALE_SECONDS:
+                    Path(entry.path).unlink(missing_ok=True)
 
 
 def _enter(parent: int, name: str, *, make: bool) -> int:

@@ -70,13 +70,14 @@ class S3Blobs:
     ) -> None:
         self._bucket = place.bucket
         self._part_size = part_size
+        scheme = "https" if place.secure else "http"
         self._client = Minio(
             place.endpoint,
             access_key=place.access_key,
             secret_key=place.secret_key,
             secure=place.secure,
             region=place.region,
-            http_client=http_pool(seconds, retries),
+            http_client=http_pool(f"{scheme}://{place.endpoint}", seconds, retries),
             credentials=place.credentials,
         )
         self.settings = BucketSettings(self._client, self._bucket)
@@ -140,7 +141,9 @@ class S3Blobs:
             with _errors():  # the answer to a HEAD cannot tell a missing bucket from a missing key
                 if self._client.bucket_exists(self._bucket):
                     raise
-            raise Unavailable("blob-unavailable", "The bucket is not there.") from None
+            raise Unavailable(
+                "blob-unavailable", "The bucket is not there.", answer="NoSuchBucket"
+            ) from None
 
     def _stat(self, key: str) -> int:
         with _errors():

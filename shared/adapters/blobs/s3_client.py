@@ -5,15 +5,19 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from http import HTTPStatus
 from typing import Any
+from urllib.parse import urlsplit
 from xml.etree.ElementTree import ParseError
 
 import urllib3
 from minio.error import MinioException, S3Error
+from requests.adapters import HTTPAdapter
+from requests.utils import get_environ_proxies, select_proxy
 from urllib3.exceptions import HTTPError
 
 from shared.adapters.http_client import unreachable
 from shared.adapters.tls import make_tls_context
 from shared.domain.errors import Unavailable
+from shared.domain.loopback import is_loopback
 
 FAILURES = (MinioException, HTTPError, OSError, ValueError, ParseError)
 """All that the client raises, also where the answer is none of an S3 store."""
@@ -38,20 +42,32 @@ class _Pool(urllib3.PoolManager):
         return response
 
 
-def http_pool(seconds: float, retries: int) -> urllib3.PoolManager:
-    """Connections that wait ``seconds`` for an answer and ask a busy store again."""
-    return _Pool(
-        timeout=urllib3.Timeout(connect=5.0, read=seconds),
-        retries=urllib3.Retry(
+class _ProxyPool(_Pool, urllib3.ProxyManager):  # type: ignore[misc]
+    """The same, through a proxy."""
+
+
+def http_pool(url: str, seconds: float, retries: int) -> urllib3.PoolManager:
+    """Connections to ``url`` that wait ``seconds`` for an answer and ask a busy store again.
+
+    They pass through the proxy that the environment names for it, as other requests do.
+    """
+    options: dict[str, Any] = {
+        "timeout": urllib3.Timeout(connect=5.0, read=seconds),
+        "retries": urllib3.Retry(
             total=retries,
             backoff_factor=0.2,
             status_forcelist=(500, 502, 503, 504),
             allowed_methods=None,
             raise_on_status=False,
         ),
-        maxsize=10,
-        ssl_context=make_tls_context(),
-    )
+        "maxsize": 10,
+        "ssl_context": make_tls_context(),
+    }
+    proxy = select_proxy(url, get_environ_proxies(url))
+    if not proxy or is_loopback(urlsplit(url).hostname or ""):
+        return _Pool(**options)
+    proxy = proxy if "://" in proxy else f"http://{proxy}"
+    return _ProxyPool(proxy, proxy_headers=HTTPAdapter().proxy_headers(proxy), **options)
 
 
 def is_final(error: S3Error) -> bool:

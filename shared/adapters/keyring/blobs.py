@@ -12,7 +12,7 @@ answers, and ``reconcile`` erases it there. Copies have to be live, and no part 
 """
 
 import secrets
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from hmac import compare_digest
@@ -33,14 +33,23 @@ def no_step(_name: str) -> None:
 
 
 class BlobKeyring:
-    """The keyring port over ``primary`` and ``mirrors``."""
+    """The keyring port over ``primary`` and ``mirrors``.
+
+    Without ``fills_new_mirrors``, a mirror that is empty although the keyring has cases counts as
+    away. It may stand in for one that still holds keys, so it must not end a destruction.
+    """
 
     def __init__(
-        self, primary: ErasableBlobs, *mirrors: ErasableBlobs, step: Step = no_step
+        self,
+        primary: ErasableBlobs,
+        *mirrors: ErasableBlobs,
+        step: Step = no_step,
+        fills_new_mirrors: bool = True,
     ) -> None:
         numbered = {f"mirror-{number}": one for number, one in enumerate(mirrors, 1)}
         self._stores: Mapping[str, ErasableBlobs] = {"primary": primary, **numbered}
         self._step = step
+        self._accepted = set(self._stores) if fills_new_mirrors else {"primary"}
 
     @property
     def copies(self) -> tuple[str, ...]:
@@ -54,19 +63,26 @@ class BlobKeyring:
     def find_faults(self) -> dict[str, Unavailable | Corrupt]:
         """Try every copy, and return the error of each that cannot accept a key."""
         faults: dict[str, Unavailable | Corrupt] = {}
-        for name, store in self._stores.items():
+        for name in self._stores:
             try:
-                _probe(store)
+                self._probe(name)
             except (Unavailable, Corrupt) as error:
                 faults[name] = error
         return faults
 
-    def find_empty(self) -> tuple[str, ...]:
-        """Return the copies that show no key and no tombstone, although another copy does."""
-        held = self._list_each_copy()
-        if not any(held.values()):
-            return ()
-        return tuple(name for name in self._stores if not held.get(name))
+    def list_empty_copies(self) -> tuple[str, ...]:
+        """Return the copies that answer, and show no key and no tombstone."""
+        return tuple(name for name, places in self._list_each_copy().items() if not places)
+
+    def find_unlisted(self) -> dict[str, Unavailable]:
+        """Return the error of each copy that cannot be listed, without writing to any."""
+        faults = {}
+        for name, store in self._stores.items():
+            try:
+                any(store.keys(layout.CASES))
+            except Unavailable as error:
+                faults[name] = error
+        return faults
 
     def find_incomplete(self) -> tuple[str, ...]:
         """Return the copies that answer, but lack a key or a tombstone or keep an erased key."""
@@ -90,7 +106,7 @@ class BlobKeyring:
         # The primary is written first, and would be left with a key of no case if a mirror refused.
         for name in self.copies[1:]:
             with _needing_copy(name):
-                _probe(self._stores[name])
+                self._probe(name)
         self._write(first)
         return first.record
 
@@ -107,6 +123,7 @@ class BlobKeyring:
         outstanding = []
         for name, store in self._stores.items():
             try:
+                self._check_answers(name)
                 self._erase_in(name, store, case)
             except Unavailable, Corrupt:  # a copy that is broken must not save the others
                 outstanding.append(name)
@@ -146,15 +163,16 @@ class BlobKeyring:
         places = self._places(layout.CASES)
         graves = sorted(_graves(places))
         away = set(self.away())
+        present = [store for name, store in self._stores.items() if name not in away]
         erased = 0
         for case in graves:
-            if any(not self._is_clean(store, case) for store in self._stores.values()):
+            if any(not self._is_clean(store, case) for store in present):
                 away.update(self.erase(case))
                 erased += 1
         mended = 0
         for case, key_id in sorted(places):
             if key_id and case not in graves:
-                mended += self._mend(case, key_id)
+                mended += self._mend(case, key_id, present)
         for series, number in self.find_reserved().items():
             away.update(self._spread_mark(series, number))
         for name, store in self._stores.items():
@@ -165,6 +183,33 @@ class BlobKeyring:
         return Reconciled(mended, erased, tuple(name for name in self._stores if name in away))
 
     # --- one copy -----------------------------------------------------------------------------
+
+    def _probe(self, name: str) -> None:
+        """List, write and delete where the keys lie: a read-only or full copy can be listed."""
+        self._check_answers(name)
+        # Each probe has its own name, because several processes may ask at once.
+        place = f"{layout.CASES}probe-{secrets.token_hex(8)}"
+        self._stores[name].put(place, [b"probe"])
+        purge(self._stores[name], place)
+
+    def _check_answers(self, name: str) -> None:
+        """Raise Unavailable for a copy that cannot be listed, or is a mirror that is new."""
+        any(self._stores[name].keys(layout.CASES))
+        self._refuse_new_mirror(name)
+
+    def _refuse_new_mirror(self, name: str) -> None:
+        if name in self._accepted:
+            return
+        if any(layout.read_place(info.key) for info in self._stores[name].keys(layout.CASES)):
+            self._accepted.add(name)
+            return
+        # One set of keys is no proof: a first start may have ended between two copies.
+        if len({case for case, _ in self._places(layout.CASES)}) > 1:
+            raise Unavailable(
+                "blob-unavailable",
+                "It is empty, although the site has cases. Put the real copy back. If this one "
+                "is meant to be new, run lockgate make-buckets --new-copy.",
+            )
 
     def _erase_in(self, name: str, store: ErasableBlobs, case: str) -> None:
         store.put(layout.tombstone_place(case), [layout.tombstone(case)])
@@ -182,19 +227,20 @@ class BlobKeyring:
         for name, store in self._stores.items():
             place = layout.key_place(entry.case, entry.key_id)
             with _needing_copy(name):
+                self._refuse_new_mirror(name)
                 store.put(place, [entry.to_bytes()])
             self._step(f"keep:{name}")
         if self.erased(entry.case):
             self.erase(entry.case)
             self._refuse_erased(entry.case)
 
-    def _mend(self, case: str, key_id: str) -> int:
+    def _mend(self, case: str, key_id: str, stores: Sequence[ErasableBlobs]) -> int:
         """Bring a key's newest entry to the copies that answer and have another, or none."""
         best = self._newest(case, key_id)
         if best is None or self.erased(case):
             return 0
         mended = 0
-        for store in self._stores.values():
+        for store in stores:
             try:
                 if _entry(store, case, key_id) != best:
                     store.put(layout.key_place(case, key_id), [best.to_bytes()])
@@ -293,15 +339,6 @@ class BlobKeyring:
 
 def _graves(places: set[tuple[str, str]]) -> set[str]:
     return {case for case, key_id in places if not key_id}
-
-
-def _probe(store: ErasableBlobs) -> None:
-    """List, write and delete where the keys lie: a read-only or full copy can still be listed."""
-    any(store.keys(layout.CASES))
-    # Each probe has its own name, because several processes may ask at once.
-    place = f"{layout.CASES}probe-{secrets.token_hex(8)}"
-    store.put(place, [b"probe"])
-    purge(store, place)
 
 
 @contextmanager

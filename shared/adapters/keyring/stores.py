@@ -8,8 +8,8 @@ of an SSD, snapshots) is out of reach: see docs/runbooks/keys.md#rotating-keys.
 
 import os
 import secrets
-from collections.abc import Iterable, Sequence
-from contextlib import suppress
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Protocol
 
@@ -22,8 +22,9 @@ from shared.adapters.blobs.s3_client import store_errors
 from shared.adapters.keyring.record import CASES, TOMBSTONE
 from shared.domain.errors import Invalid, Unavailable
 from shared.files.durable import advice
+from shared.files.listing import list_matches
 from shared.files.mounts import is_share_missing
-from shared.ports.blobs import Blobs
+from shared.ports.blobs import Blobs, unreadable
 
 _UPDATE = os.O_RDWR | os.O_NOFOLLOW | os.O_CLOEXEC
 _SUFFIX = "="
@@ -50,8 +51,11 @@ class ErasableFolder(FolderBlobs):
     """The keyring's own folder. One that belongs on a network share is away without that share."""
 
     def __init__(self, root: Path, now: float, *, make: bool = True) -> None:
-        self._path = root
-        super().__init__(root, now, make=make)
+        # Unlike other folders of blobs, it is not swept yet: a dead share would stop the start.
+        self._root = self._path = root
+        self._opened_at = now
+        if make:
+            self.make()
 
     def make(self) -> None:
         """Make the folder a store, but never the bare mount point of a share."""
@@ -59,16 +63,58 @@ class ErasableFolder(FolderBlobs):
         super().make()
 
     def put(self, key: str, chunks: Iterable[bytes]) -> int:
-        """As a folder of blobs, and what is replaced is overwritten."""
-        replaced = self._opened(key)
+        """As a folder of blobs, and what is replaced is overwritten, or kept if the write fails.
+
+        No file is open while it is renamed over, because SMB refuses that.
+        """
         try:
-            size = super().put(key, chunks)
-            if replaced is not None:
-                _overwrite(replaced)
-            return size
+            earlier = self.read(key)
+        except Invalid:
+            return self._put(key, chunks)
+        except Unavailable as error:
+            if not unreadable(error):
+                raise
+            return self._put(key, chunks)  # this is how a record on a bad sector is mended
+        with self._overwriting_afterwards(key):
+            try:
+                return self._put(key, chunks)
+            except Unavailable:
+                self._put_back(key, earlier)
+                raise
+
+    def _put(self, key: str, chunks: Iterable[bytes]) -> int:
+        try:
+            return super().put(key, chunks)
+        except FileNotFoundError as error:
+            raise _unavailable(error) from error
+
+    def _put_back(self, key: str, earlier: bytes) -> None:
+        """Some clients of SMB delete the old file when a rename over it fails."""
+        try:
+            self.size(key)
+        except Invalid:
+            self._put(key, [earlier])
+
+    @contextmanager
+    def _overwriting_afterwards(self, key: str) -> Iterator[None]:
+        """Give a blob's file a second name, by which it is overwritten once it is replaced."""
+        second_name = self._path / _TEMPORARY / secrets.token_hex(16)
+        try:
+            os.link(self._path / f"{key}{_SUFFIX}", second_name, follow_symlinks=False)
+        except OSError:
+            # Some shares have no links, and leave the old bytes to their server. Any other fault
+            # fails the write too.
+            yield
+            return
+        try:
+            yield
+            with suppress(FileNotFoundError):  # erased meanwhile, with its case
+                _erase_if_marked(second_name, b"")
+        except OSError as error:
+            raise _unavailable(error) from error
         finally:
-            if replaced is not None:
-                os.close(replaced)
+            with suppress(OSError):  # the next sweep removes it
+                second_name.unlink()
 
     def erase(self, key: str) -> None:
         """Overwrite the file with random bytes, synchronise, then unlink it."""
@@ -91,23 +137,29 @@ class ErasableFolder(FolderBlobs):
             raise _unavailable(error) from error
 
     def erase_replaced(self) -> None:
-        """A folder keeps nothing of the kind: ``put`` overwrites what it replaces."""
+        """Remove what crashes left unfinished; ``put`` itself overwrites what it replaces."""
+        self._check_share()
+        self._sweep(self._opened_at)
 
     def _enter_root(self) -> int:
         # The mark of a store is not enough: the folder below a share may once have been the mirror.
         self._check_share()
+        try:
+            return super()._enter_root()
+        except Unavailable as error:
+            # The mark is an empty folder, which many ways of copying leave out.
+            if not (is_absent(error) and has_trace_of_a_case(self._path)):
+                raise
+        self.make()
         return super()._enter_root()
 
     def _check_share(self) -> None:
         if is_share_missing(self._path):
             raise Unavailable(
-                "blob-unavailable", "The keyring's network share is not mounted. Mount it."
+                "blob-unavailable",
+                "The keyring's network share is not mounted. Mount it.",
+                is_absent=True,
             )
-
-    def _sweep(self, now: float) -> None:
-        # A share whose server is down must not stop a start. ``away`` reports that copy.
-        with suppress(OSError):
-            super()._sweep(now)
 
     def _opened(self, key: str) -> int | None:
         *folders, name = check_key(key).split("/")
@@ -120,6 +172,11 @@ class ErasableFolder(FolderBlobs):
             raise _unavailable(error) from error
 
 
+def is_absent(error: Unavailable) -> bool:
+    """Return whether the error says that a copy's folder, share or bucket is not there."""
+    return bool(error.facts.get("is_absent")) or error.facts.get("answer") == "NoSuchBucket"
+
+
 def has_trace_of_a_case(folder: Path) -> bool:
     """Return whether a keyring's folder has a key or a tombstone, without opening it as a store.
 
@@ -127,7 +184,7 @@ def has_trace_of_a_case(folder: Path) -> bool:
     """
     patterns = (f"{CASES}*/keys/*", f"{CASES}*/{TOMBSTONE}{_SUFFIX}")
     try:
-        return any(any(folder.glob(pattern)) for pattern in patterns)
+        return any(list_matches(folder, pattern) for pattern in patterns)
     except OSError as error:
         raise _unavailable(error) from error
 

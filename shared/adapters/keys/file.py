@@ -24,7 +24,8 @@ from shared.crypto.keys import new_signing_key, signing_key_from_pem, signing_ke
 from shared.crypto.passphrase import Cost
 from shared.crypto.wrap import make_key_error, unwrap_key, wrap_key, wrapping_key_id
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
-from shared.files.durable import advice, keep_first, sync_folder, write_whole
+from shared.files.durable import advice, data_folder, keep_first, sync_folder, write_whole
+from shared.files.listing import list_matches
 from shared.settings import is_credential
 
 _BIGGEST_FILE = 64 * 1024
@@ -213,14 +214,18 @@ class RootFiles:
         return file.with_name(file.name.replace(self._path.name, f"{self._path.name}.next", 1))
 
     def _list_staged(self) -> list[Path]:
-        return list(self._path.parent.glob(f"{self._path.name}.next*"))
+        return self._list_beside(".next*")
 
     def _drop_staged(self) -> None:
         for file in self._list_staged():
             file.unlink()
 
     def _older(self) -> list[Path]:
-        return sorted(self._path.parent.glob(f"{self._path.name}.root-*"))
+        return self._list_beside(".root-*")
+
+    def _list_beside(self, ending: str) -> list[Path]:
+        with data_folder():
+            return list_matches(self._path.parent, f"{self._path.name}{ending}")
 
     def _protect(self, root: bytes) -> bytes:
         return roots.protect_root(root, self._passphrase, cost=self._cost)

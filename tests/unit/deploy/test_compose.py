@@ -86,7 +86,7 @@ def test_every_container_has_limits_and_a_check(name: str):
     assert all("size=" in mount for mount in one.get("tmpfs", []))
     if name in ONCE:
         assert one["healthcheck"] == {"disable": True}
-        assert one["restart"] in {"no", "on-failure"}
+        assert one["restart"] in {"no", "on-failure", "on-failure:5"}
     else:
         assert one["healthcheck"]["test"][0].startswith("CMD")
         assert one["restart"] == "unless-stopped"

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from services.commands.stores.make_buckets import prepare_stores
 from services.storage.metrics import look_at_keyring
 from services.storage.sealing.vault import StorageVault
 from shared.domain.errors import Unavailable
@@ -48,7 +49,7 @@ def test_nothing_takes_the_place_of_a_disk_that_is_away(
     settings: Settings, tmp_path: Path, before: str
 ) -> None:
     """Neither a start nor a running process writes there, and all is as it was with the disk back."""
-    settings.data_dir.mkdir()
+    compose.make_buckets(settings)
     vault = started(settings)
     vault.create_case("case-1")
     vault.seal("obj-1", WHAT, [b"words"], WRITER)
@@ -73,14 +74,14 @@ def test_nothing_takes_the_place_of_a_disk_that_is_away(
 
 
 def test_an_empty_disk_is_taken_when_somebody_says_so(settings: Settings, tmp_path: Path) -> None:
-    """A new mirror is filled from the other copy, after ``lockgate make-buckets``."""
-    settings.data_dir.mkdir()
+    """A new mirror is filled from the other copy, after ``lockgate make-buckets --new-copy``."""
+    compose.make_buckets(settings)
     started(settings).create_case("case-1")
     more = replace(
         settings, keyring_mirrors=(*settings.keyring_mirrors, f"file://{tmp_path}/second")
     )
     assert started(more).ring.keyring.away() == ("mirror-2",)
-    assert compose.make_buckets(more) == 4
+    assert prepare_stores(more, warn=print, allows_new_copy=True) == 4
     assert started(more).ring.keyring.away() == ()
     assert (tmp_path / "second" / "cases" / "case-1").is_dir()
 
@@ -89,7 +90,7 @@ def test_the_folder_below_an_unmounted_share_is_no_mirror(
     settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """It was the mirror once, and looks like one. It takes no key, and ends no destruction."""
-    settings.data_dir.mkdir()
+    compose.make_buckets(settings)
     vault, mirror = started(settings), tmp_path / "mirror"
     vault.create_case("case-1")
     before = sorted(mirror.rglob("*"))
@@ -130,7 +131,7 @@ def test_a_site_starts_while_its_share_gives_errors(
     settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A share whose server has gone stays mounted, and fails every listing."""
-    settings.data_dir.mkdir()
+    compose.make_buckets(settings)
     vault = started(settings)
     vault.create_case("case-1")
     vault.seal("obj-1", WHAT, [b"words"], WRITER)

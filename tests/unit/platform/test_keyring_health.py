@@ -49,14 +49,15 @@ def mirror(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 @pytest.fixture
 def vault(mirror: Path) -> StorageVault:
     """Storage of that site, with one case."""
+    make_buckets()
     running = started(load_settings())
     running.create_case("case-1")
     return running
 
 
-def make_buckets() -> Result:
+def make_buckets(*options: str) -> Result:
     """Run the command, which must succeed and print what scripts have always read."""
-    result = CliRunner().invoke(cli, ["make-buckets"])
+    result = CliRunner().invoke(cli, ["make-buckets", *options])
     assert (result.exit_code, result.stdout) == (0, PREPARED), result.output
     return result
 
@@ -94,7 +95,7 @@ def test_make_buckets_fills_a_new_mirror_and_warns_of_the_old_one(vault, mirror,
     """No restart is needed, and a second run has nothing more to say."""
     moved = mirror.with_name("moved")
     monkeypatch.setenv("LOCKGATE_KEYRING_MIRRORS", f"file://{moved}")
-    said = make_buckets().stderr
+    said = make_buckets("--new-copy").stderr
     assert list_keys(moved, "case-1")
     assert "mirror-1 is a new copy" in said
     assert "must be erased" in said
@@ -111,7 +112,7 @@ def test_make_buckets_warns_without_a_database(vault, mirror, monkeypatch):
     """In containers the command cannot reach one, and does not take that for a count of none."""
     unmount(mirror)
     monkeypatch.setenv("LOCKGATE_DATABASE_URL", f"sqlite:///{mirror.parent}/nothing")
-    said = make_buckets().stderr
+    said = make_buckets("--new-copy").stderr
     assert "must be erased" in said
     assert "Destructions waiting now: not known" in said
 
@@ -120,7 +121,7 @@ def test_a_replaced_mirror_that_comes_back_loses_the_destroyed_keys(vault, mirro
     """The command counts the destruction that waited, and the next reconciling carries it out."""
     unmount(mirror)
     assert vault.destroy_case("case-1", "per-a", "per-b") == ("mirror-1",)
-    assert "Destructions waiting now: 1." in make_buckets().stderr
+    assert "Destructions waiting now: 1." in make_buckets("--new-copy").stderr
     vault.finish_destructions()
     assert vault.outstanding() == []
 
@@ -162,7 +163,7 @@ def test_a_bucket_that_is_not_there_is_named_and_then_filled(vault, mirror, s3_p
         patch.setenv("LOCKGATE_KEYRING_ACCESS_KEY", s3_place.access_key)
         patch.setenv("LOCKGATE_KEYRING_SECRET_KEY_FILE", str(secret))
         assert "The bucket does not exist" in checks.keyring(load_settings()).finding
-        assert "mirror-1 is a new copy" in make_buckets().stderr
+        assert "mirror-1 is a new copy" in make_buckets("--new-copy").stderr
         assert checks.keyring(load_settings()).verdict == OK
 
 

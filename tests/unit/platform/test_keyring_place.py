@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from shared.domain.errors import Invalid, Refused
-from shared.runtime.compose import open_keyring, root_files
+from shared.runtime.compose import make_buckets, open_keyring, root_files
 from shared.settings import Settings, load_settings
 
 
@@ -29,9 +29,11 @@ def test_the_default_keyring_is_one_folder_of_its_own(settings):
 def test_mirrors_are_copies(settings, tmp_path):
     """A record is in the folder of each; an empty copy is filled from the others."""
     urls = tuple(f"file://{tmp_path}/mirror-{number}" for number in (1, 2))
+    make_buckets(replace(settings, keyring_mirrors=urls))
     keyring = open_keyring(replace(settings, keyring_mirrors=urls))
     keyring.keep("case-1", "key-1", b"record")
     moved = replace(settings, keyring_url=f"file://{tmp_path}/new", keyring_mirrors=urls)
+    make_buckets(moved)
     again = open_keyring(moved)
     assert again.copies == ("primary", "mirror-1", "mirror-2")
     assert again.reconcile().mended == 1

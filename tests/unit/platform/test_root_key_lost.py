@@ -23,6 +23,7 @@ def settings(tmp_path, monkeypatch) -> Settings:
 
 def leave_keys_in_the_mirror(settings):
     """The data folder is lost."""
+    compose.make_buckets(settings)
     compose.open_keyring(settings).keep("case-1", "key-1", b"wrapped")
     shutil.rmtree(settings.data_dir)
 
@@ -39,6 +40,7 @@ def leave_a_tombstone(settings):
 
 def leave_keys_in_a_mirror_that_is_no_store(settings):
     """The mirror was copied without its empty folders, one of which marks a store."""
+    compose.make_buckets(settings)
     compose.open_keyring(settings).keep("case-1", "key-1", b"wrapped")
     compose.keep_folders(settings)
     shutil.rmtree(settings.under_data("keyring", "cases"))
@@ -74,6 +76,7 @@ def test_a_new_site_has_lost_nothing(settings, tmp_path):
     checks.check_root_key("site", settings)
     assert not settings.data_dir.exists()
     assert not (tmp_path / "mirror").exists()
+    compose.make_buckets(settings)
     assert store.root_key(settings).verdict == ATTENTION
     assert not compose.root_file(settings).exists()
     compose.open_keys(settings)
