@@ -125,6 +125,7 @@ bench: $(VENV)/.bench assets models $(AXE) ## Measure speed and quality beside p
 	@$(BIN)/python -m benchmarks.name_model $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.bench $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.vault $(if $(QUICK),--quick)
+	@$(BIN)/python -m benchmarks.vault.silent_mirror
 	@$(BIN)/python -m benchmarks.reader $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.workbench $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.busy_workbench $(if $(QUICK),--quick)

@@ -177,7 +177,7 @@ services:
     <<: *lockgate
     command: [make-buckets]
     environment: *storage
-    restart: on-failure
+    restart: on-failure:5
     healthcheck: {disable: true}
     networks: [objects]
     volumes: [{type: volume, source: storage-keys, target: /data/keys, read_only: true, volume: {nocopy: true}}, "keyring:/keyring"]
@@ -368,7 +368,8 @@ services:
       - {type: volume, source: transparency-log, target: /data/transparency-log, volume: {nocopy: true}}
     depends_on:
       <<: *servers-up
-      buckets: {condition: service_completed_successfully}
+      # It fails while a mirror of the keyring is away, and the site must start all the same.
+      buckets: {condition: service_completed_successfully, required: false}
   storage-worker:
     <<: *worker
     command: [work, storage]

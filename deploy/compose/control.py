@@ -40,6 +40,8 @@ _STANDS_IN = (
 _GATEWAY = "http://panel:8080"
 PATIENCE = 900.0
 EVERY_PROFILE = "*"
+BUCKETS = "buckets"
+"""The job that fails while a copy of the keyring is away. The site starts without it."""
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -111,7 +113,7 @@ def up() -> int:
         _bring_up_to_date()
         _run(*_docker(), "up", "--detach", "--quiet-pull", "--remove-orphans", *scale)
     with _timed("ready"):
-        _await_ready()
+        containers = _await_ready()
     # A proxy that was left running looks up who is there now, and takes a renewed certificate.
     # Never by `docker compose kill`: whatever its signal, the engine then takes the container for
     # stopped by a person, and does not start it again after a fault or with the machine.
@@ -121,6 +123,9 @@ def up() -> int:
         _said(*_docker(), "exec", "-T", "proxy", "cat", "/prepared/ca.pem")
     )
     print(_how_to_go_on())
+    if any(job["Service"] == BUCKETS and str(job["ExitCode"]) != "0" for job in containers):
+        _run(*_docker(), "logs", "--no-log-prefix", "--tail=3", BUCKETS)
+        raise SystemExit("The site runs, but a store is missing: see the lines above.")
     return 0
 
 
@@ -310,19 +315,20 @@ def _containers() -> list[dict[str, str]]:
     return [one for one in found if "compose.oneoff=True" not in one.get("Labels", "")]
 
 
-def _await_ready(wanted: Collection[str] = ()) -> None:
-    """Return when every container is healthy or has done its work; else say which is not."""
+def _await_ready(wanted: Collection[str] = ()) -> list[dict[str, Any]]:
+    """Return the containers once each is healthy or has done its work; else say which is not."""
     end = time.monotonic() + PATIENCE
     while True:
+        containers = _containers()
         late = [
             one["Service"]
-            for one in _containers()
-            if (one["Service"] in wanted or not wanted)
+            for one in containers
+            if (one["Service"] in wanted or not wanted) and one["Service"] != BUCKETS
             if one.get("Health") not in {"healthy", ""}
             or (one["State"] != "running" and str(one["ExitCode"]) != "0")
         ]
         if not late:
-            return
+            return containers
         if time.monotonic() > end:
             raise SystemExit(
                 f"Not ready after {PATIENCE:.0f} s: {', '.join(late)}; see `make logs`"
