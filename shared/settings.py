@@ -236,9 +236,11 @@ class Settings:
     """How many requests one process answers at once, from 4 to 512. Uploads and downloads may use
     half of them: see [slow clients](runbooks/alerts.md#slow-clients).
     """
-    require_landlock: bool = False
-    """With ``true``, Lockgate reads no file on a kernel that
+    require_landlock: bool | None = None
+    """Whether Lockgate refuses to read files on a kernel that
     [lacks Landlock](runbooks/alerts.md#without-landlock).
+
+    Default: ``true``, but ``false`` on a practice site.
     """
     partnership_name: str = ""
     """The partnership's name, which appears on the Panel's pack, on reports and on letters. With
@@ -340,6 +342,11 @@ class Settings:
     """With ``false``, Lockgate does not recognise the text in scans, so every scanned page waits
     for a person.
     """
+    require_tesseract: bool = True
+    """With ``false``, a live site and ``lockgate redact`` copy scans
+    [without tesseract](runbooks/alerts.md#a-safeguard-is-missing), so that one engine both reads
+    and verifies them.
+    """
     ner: bool = True
     """With ``false``, Lockgate finds names by its rules alone, without the
     [name model](measurements.md#the-name-model), and misses more of them.
@@ -367,6 +374,11 @@ class Settings:
     """The application id with which Lockgate fetches the token."""
     mail_client_secret_file: Path | None = None
     """The file that holds that application's client secret."""
+
+    @property
+    def waives_landlock(self) -> bool:
+        """Whether the operator has chosen to read files without Landlock."""
+        return self.require_landlock is False
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""
@@ -609,7 +621,8 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "cores": _count,
     "blobs_use_role": _flag(default=False),
     "web_threads": _bounded(WEB_THREADS, _MOST_THREADS, _LEAST_THREADS),
-    "require_landlock": _flag(default=False),
+    "require_landlock": lambda env, name: env.bool(name, None),
+    "require_tesseract": _flag(default=True),
     "partnership_name": _text(""),
     "partnership_area": _text(""),
     "partnership_contact": _text(""),

@@ -13,12 +13,12 @@ from shared.adapters.database.unit_of_work import SqlUnits, sql_unit_of_work
 from shared.observe import trace
 from shared.ports.records import Record
 from tests.databases import make_tables
-from tests.environment import RULES_ALONE
+from tests.environment import RULES_ALONE, WAIVERS
 from tests.faults.frame import Report
 from tests.platform_kit import FakeClock, fake_sign
 
 pytest.register_assert_rewrite("tests.builders")
-os.environ.update(RULES_ALONE)
+os.environ.update(RULES_ALONE | WAIVERS)
 settings.load_profile("ci")  # the same examples each time, however long one takes
 
 pytest_plugins = [

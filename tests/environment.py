@@ -1,9 +1,22 @@
 """The environment of the processes that tests start."""
 
 import os
+import shutil
+
+from shared.adapters.sandbox import landlock
 
 RULES_ALONE = {"LOCKGATE_NER": "false"}
 """Tests behave the same whether or not the name model is installed; ``with_model`` turns it on."""
+
+WAIVERS = {
+    name: "false"
+    for name, is_there in (
+        ("LOCKGATE_REQUIRE_LANDLOCK", landlock.version()),
+        ("LOCKGATE_REQUIRE_TESSERACT", shutil.which("tesseract")),
+    )
+    if not is_there
+}
+"""The tests need only Python, so their live sites and commands go without what the machine lacks."""
 
 
 def get_model_settings() -> dict[str, str]:
@@ -13,7 +26,8 @@ def get_model_settings() -> dict[str, str]:
     asks for ``without_ocr``.
     """
     names = ("LOCKGATE_NER", "LOCKGATE_MODELS_DIR", "LOCKGATE_OCR")
-    return RULES_ALONE | {name: os.environ[name] for name in names if name in os.environ}
+    chosen = {name: os.environ[name] for name in names if name in os.environ}
+    return RULES_ALONE | WAIVERS | chosen
 
 
 def clear_settings() -> dict[str, str]:

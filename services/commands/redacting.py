@@ -5,6 +5,7 @@ Commands import what they need when they run.
 
 import gc
 import json
+import shutil
 import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -12,12 +13,14 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from services.commands.options import EXISTING_FILE
-from shared.domain.errors import Invalid
+from shared.domain.errors import Corrupt, Invalid
 from shared.system.cores import count_cores
 from shared.system.heap import collector_paused
 
 if TYPE_CHECKING:
     from services.redaction.commands.redact import Run
+    from services.redaction.ner.scoring import Scorer
+    from shared.settings import Settings
 
 
 def _register_option(command: Any) -> Any:
@@ -34,7 +37,23 @@ def _sandbox() -> Any:
     from shared.adapters.sandbox.process import ProcessSandbox
     from shared.settings import load_settings
 
-    return ProcessSandbox(require_landlock=load_settings().require_landlock)
+    return ProcessSandbox(require_landlock=not load_settings().waives_landlock)
+
+
+def _obtain_name_model(settings: Settings, jobs: int) -> Scorer | None:
+    """Return the name model, fetched if need be; None only if it is turned off."""
+    from services.commands.models.cli import fetch_for_command
+    from services.hosting.name_model import open_name_model
+
+    try:
+        model = open_name_model(settings, jobs)
+    except Corrupt as error:
+        click.echo(f"The name model must be fetched again ({error.code}).", err=True)
+        model = None
+    if model is None and settings.ner:
+        fetch_for_command(settings.models_dir)
+        model = open_name_model(settings, jobs)
+    return model
 
 
 @click.command()
@@ -43,16 +62,15 @@ def _sandbox() -> Any:
 @click.argument("file", type=click.File("rb"), default="-")
 def detect(register: Path, file: Any, *, as_json: bool) -> None:
     """Find what identifies somebody in plain text."""
-    from services.hosting.name_model import open_name_model
     from services.redaction.detectors.base import spans_to_json
     from services.redaction.engine.detection.detectors import detection
     from services.redaction.engine.register.importing import register_in
     from shared.settings import load_settings
 
     settings = load_settings()
+    model = _obtain_name_model(settings, count_cores())
     loaded = register_in(register.read_bytes(), _sandbox)
     text = _text_of(file.read())
-    model = open_name_model(settings, count_cores())
     find = detection(settings.detectors, settings.ner_model, model)
     found = spans_to_json(text, find(text, loaded))
     if as_json:
@@ -155,27 +173,26 @@ def _offline(
     no_ocr: bool,
     jobs: int | None = None,
 ) -> Run:
-    from services.hosting.name_model import open_name_model
     from services.redaction.commands.redact import Run
     from services.redaction.engine.detection.detectors import detection
     from services.redaction.engine.register.importing import register_in
     from shared.adapters.clock_system import SystemClock
     from shared.adapters.sandbox import landlock
+    from shared.adapters.sandbox.process import report_missing_landlock
     from shared.domain.copies.audience import Audience
     from shared.domain.file_types.text_encodings import require_text
     from shared.settings import load_settings
 
     settings = load_settings()
+    if not (landlock.version() or settings.waives_landlock):
+        raise report_missing_landlock()
+    jobs = jobs or count_cores()
+    model = _obtain_name_model(settings, jobs)
     passwords = []
     if password_file:
         passwords = require_text(password_file.read_bytes(), "password file").splitlines()
     if password_file and not any(passwords):
         raise Invalid("password-file-empty", "The password file is empty. Put one on each line.")
-    if not landlock.version():
-        click.echo(
-            "This kernel has no Landlock: docs/runbooks/alerts.md#without-landlock", err=True
-        )
-    jobs = jobs or count_cores()
     return Run(
         sandbox=_sandbox(),
         register=register_in(register.read_bytes(), _sandbox),
@@ -183,10 +200,11 @@ def _offline(
         out=out,
         ocr=not no_ocr and settings.ocr,
         now=SystemClock().now(),
-        find=detection(settings.detectors, settings.ner_model, open_name_model(settings, jobs)),
+        find=detection(settings.detectors, settings.ner_model, model),
         dpi=settings.page_dpi,
         passwords=tuple(filter(None, passwords)),
         jobs=jobs,
+        holds_scans=settings.require_tesseract and shutil.which("tesseract") is None,
     )
 
 

@@ -33,7 +33,7 @@ from services.hosting.identity import (
     rewrap_secrets,
     signing_key,
 )
-from services.hosting.name_model import open_name_model
+from services.hosting.safeguards import open_safeguards, requires_landlock
 from services.hosting.statements import load_statements
 from services.intake import queue_names
 from services.intake.api.client_description import Describe, describe_nothing
@@ -184,7 +184,7 @@ def count_consumers() -> int:
 
 def open_sandbox(settings: Settings) -> Sandbox:
     """The sandbox in which a service reads files."""
-    return CountedSandbox(ProcessSandbox(require_landlock=settings.require_landlock))
+    return CountedSandbox(ProcessSandbox(require_landlock=requires_landlock(settings)))
 
 
 def warn_without_landlock(settings: Settings) -> None:
@@ -192,7 +192,7 @@ def warn_without_landlock(settings: Settings) -> None:
     if not landlock.version():
         logger().warning(
             "landlock-missing",
-            state="files-held-back" if settings.require_landlock else "files-read",
+            state="files-held-back" if requires_landlock(settings) else "files-read",
             reason="nothing would keep a parser from reading keys: run 'lockgate doctor'",
         )
 
@@ -403,8 +403,11 @@ def build_redaction(
     others: OtherServices = NOT_CONNECTED,
 ) -> Service:
     """Redaction, with the name model and the operator's own recognisers."""
-    model = open_name_model(ground.settings, jobs=2)  # as many as a worker's consumers
-    detect, quick = make_detections(ground.settings.detectors, ground.settings.ner_model, model)
+    settings = ground.settings
+    safeguards, model = open_safeguards(settings, jobs=2)  # as many as a worker's consumers
+    detect, quick = make_detections(
+        settings.detectors, settings.ner_model, model if settings.ner else None
+    )
     return redaction.build(
         units=units,
         vault=vault,
@@ -416,6 +419,7 @@ def build_redaction(
         verify=ground.identity.verify,
         detect=detect,
         detect_in_requests=quick,
+        safeguards=safeguards,
         page_dpi=ground.settings.page_dpi,
         ocr=ground.settings.ocr,
         releases=releases,

@@ -257,6 +257,10 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "export.agreed": projections.tell_of_export,
         "keyring.away": projections.tell_administrators,
         "conversion.failed": projections.tell_of_failed_conversion,
+        **dict.fromkeys(
+            ("name-model.missing", "landlock.missing", "tesseract.missing"),
+            projections.tell_administrators,
+        ),
         "file.access-changed": partial(on_file_access_changed, desk=desk),
         "document.held": partial(on_document_held, desk=desk),
         "deletion.stopped": wrong_files.on_deletion_stopped,

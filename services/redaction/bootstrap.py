@@ -10,6 +10,7 @@ from services.redaction.domain.chronology_records import RECORDS as CHRONOLOGY
 from services.redaction.domain.closed_items import RECORDS as CLOSED_ITEMS
 from services.redaction.domain.copies.file_titles import RECORDS as FILE_TITLES
 from services.redaction.domain.marks.decisions import CERTAIN
+from services.redaction.domain.outages import RECORDS as OUTAGES
 from services.redaction.domain.papers.publications import UNNAMED, Publisher
 from services.redaction.domain.recipients.choices import RECORDS as RECIPIENTS
 from services.redaction.domain.recipients.name_choices import RECORDS as NAME_CHOICES
@@ -47,6 +48,14 @@ from services.redaction.handlers.reading import (
 )
 from services.redaction.handlers.reading.detection.verifier_readings import VerifierReadings
 from services.redaction.handlers.reading.register import registers
+from services.redaction.handlers.reading.safeguards import (
+    NONE_REQUIRED,
+    WATCH_SECONDS,
+    Safeguards,
+    list_outages,
+    read_unless_pages_wait,
+    record_outages,
+)
 from services.redaction.handlers.reading.twins import on_document_withdrawn, on_wrong_file_decided
 from services.redaction.handlers.reading.versions import ended_versions
 from services.redaction.handlers.rules.catching_up import catch_up, catch_up_passages
@@ -82,7 +91,7 @@ from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.sealed.sealed_text import ignore_destroyed_key, is_case_destroyed
-from shared.service import Consumer, Service
+from shared.service import Consumer, Service, Tick
 from shared.settings import load_settings
 from shared.system.cores import count_cores
 from shared.web import titles
@@ -103,6 +112,7 @@ RECORDS = (
     *CLOSED_ITEMS,
     *ROLES,
     *NAME_CHOICES,
+    *OUTAGES,
     *projection.RECORDS,
     *titles.RECORDS,
 )
@@ -127,6 +137,7 @@ def build(
     find_names: QueueNames = find_no_names,
     publisher: Publisher = UNNAMED,
     others: OtherServices = NOT_CONNECTED,
+    safeguards: Safeguards = NONE_REQUIRED,
 ) -> Service:
     """The service, ready to be run. ``signing_key`` signs certificates, ``sign_pdf`` editions.
 
@@ -147,7 +158,7 @@ def build(
         dpi=page_dpi,
         check_title=title_checker.is_readable,
         check_heading=TitleChecker(units, vault, detect, prove, quotes_record=True).is_readable,
-        verifier=VerifierReadings(units, vault, sandbox, page_dpi),
+        verifier=VerifierReadings(units, vault, sandbox, page_dpi, safeguards),
         publisher=publisher,
     )
     application = create_app(
@@ -177,13 +188,20 @@ def build(
     close_wrong_files(application, units)
     stop_copies_at_once(application, units, vault)
     application.config[READS_FIRST] = True  # reading a case writes much, and for long
+    application.jinja_env.globals["list_outages"] = partial(list_outages, safeguards, units, clock)
+    watch = partial(record_outages, safeguards, units, clock)
     return Service(
         name=NAME,
         mount=MOUNT,
         web=application,
         uow=units,
-        ticks=(conversions.make_timer(units, vault, clock),),
-        consumers=_consumers(units, vault, sandbox, workshop, detect, title_checker, ocr=ocr),
+        ticks=(
+            Tick("redaction.watch-safeguards", WATCH_SECONDS, watch),
+            conversions.make_timer(units, vault, clock),
+        ),
+        consumers=_consumers(
+            units, vault, sandbox, workshop, detect, title_checker, safeguards, ocr=ocr
+        ),
         admit=partial(waiting.hold_event, units=units),
         figures=(partial(look_at_searches, units, vault, clock),),
     )
@@ -213,11 +231,13 @@ def _consumers(
     workshop: editions.Workshop,
     detect: Detect,
     title_checker: TitleChecker,
+    safeguards: Safeguards,
     *,
     ocr: bool | None,
 ) -> dict[str, Consumer]:
     ocr = ocr_available() if ocr is None else ocr
     read = partial(read_document, sandbox, ocr=ocr, jobs=count_cores())
+    read_new = partial(read_unless_pages_wait, safeguards, read)
 
     check_decisions = partial(
         decision_texts.check_again, units=units, vault=vault, detect=detect, prove=workshop.prove
@@ -289,15 +309,16 @@ def _consumers(
                 readings.on_document_accepted,
                 units=units,
                 vault=vault,
-                read=read,
-                read_table=partial(read, hint="csv"),
-                read_paper=partial(read, hint="paper"),
+                read=read_new,
+                read_table=partial(read_new, hint="csv"),
+                read_paper=partial(read_new, hint="paper"),
                 unpack=partial(read, ocr=False),
                 ocr=ocr,
                 detect=detect,
                 certain=CERTAIN,
                 publisher=workshop.publisher.name,
                 verifier=workshop.verifier,
+                safeguards=safeguards,
             ),
         ),
         "report.finished": waiting_work.follow_recipients(on_report_finished),

@@ -612,6 +612,12 @@ _event("copies.unsearched", "redaction", ("storage.facts",), version=_count(), e
 _event("copies.searched", "redaction", ("storage.facts",), version=_count(), editions=_ids())
 # The case cannot be converted after an upgrade. Its copies wait, and administrators are told.
 _event("conversion.failed", "redaction", ("storage.facts", "intake.facts"))
+# Work waits, because the name model is missing. It is sent again each day.
+_event("name-model.missing", "redaction", ("intake.facts",))
+# Work waits, because the kernel has no Landlock. It is sent again each day.
+_event("landlock.missing", "redaction", ("intake.facts",))
+# PDFs and pictures wait, because tesseract is missing. It is sent again each day.
+_event("tesseract.missing", "redaction", ("intake.facts",))
 # The case has been converted after all, so its copies wait no longer.
 _event("conversion.finished", "redaction", ("storage.facts",))
 # Nobody may read or send this copy for now, or it may be read again. The latest event holds.

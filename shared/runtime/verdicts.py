@@ -1,5 +1,6 @@
 """From what a consumer raised to what the bus is told.
 
+SafeguardMissing             again later, with growing delays; never given up
 Unavailable                  again later, with growing delays; given up only after four days
 Conflict ``…-stale``         again at once: somebody else saved first, a fresh read decides anew
 Conflict, Invalid, Refused   dead letter with the error's code
@@ -12,6 +13,7 @@ Defects are counted apart: whatever was away before, the first does not end a me
 from dataclasses import dataclass
 
 from shared.domain.errors import Conflict, Corrupt, Invalid, LockgateError, Refused, Unavailable
+from shared.domain.safeguards import SafeguardMissing
 from shared.ports.bus import Outcome, Received, Verdict
 
 
@@ -34,7 +36,8 @@ def verdict_for(error: Exception, received: Received, patience: Patience, jitter
     if isinstance(error, Unavailable) or (
         isinstance(error, Conflict) and error.code.endswith("-stale")
     ):
-        if received.attempt >= patience.unavailable_attempts:
+        is_out_of_patience = received.attempt >= patience.unavailable_attempts
+        if is_out_of_patience and not isinstance(error, SafeguardMissing):
             return Outcome(Verdict.DEAD, error.code)
         return Outcome(Verdict.RETRY, error.code, _delay(received.attempt, patience, jitter))
     if isinstance(error, (Conflict, Invalid, Refused, Corrupt)):

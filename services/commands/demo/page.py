@@ -19,6 +19,7 @@ from services.commands.demo.comparisons import (
 from services.commands.demo.exhibits import Exhibit, Exhibitor
 from services.commands.demo.stories import cast, files
 from services.commands.demo.stories.story import READERS, Story
+from services.hosting.safeguards import requires_landlock
 from shared.adapters.sandbox.process import ProcessSandbox
 from shared.settings import Settings
 from shared.version import __version__
@@ -39,7 +40,7 @@ def write_page(
     """Write the page for a finished story, from the files that ``write_received`` laid out."""
     _clear(out)
     (out / SOURCES).mkdir()
-    sandbox = ProcessSandbox(require_landlock=settings.require_landlock)
+    sandbox = ProcessSandbox(require_landlock=requires_landlock(settings))
     exhibitor = Exhibitor(sandbox, out, out / _PAGE_FILES)
     try:
         _render(

@@ -18,8 +18,10 @@ from services.commands.doctor import (
 from services.commands.doctor.check import OK, Check, tried
 from services.commands.doctor.readiness import check_readiness
 from services.commands.doctor.site import check_signatures, check_site
+from services.hosting.safeguards import list_required
 from shared.contracts.events import QUEUES, SERVICES
 from shared.domain.errors import Invalid
+from shared.domain.safeguards import Safeguard
 from shared.runtime.runner import queues_of
 from shared.settings import Settings
 
@@ -56,8 +58,9 @@ def _of(wanted: str, service: str) -> bool:
 
 
 def _reading(settings: Settings, service: str) -> Iterator[Check]:
+    required = list_required(settings)
     if not service or service in _READS_FILES:
-        yield machine.sandbox()
+        yield machine.sandbox(requires_landlock=Safeguard.LANDLOCK in required)
         yield from machine.sandbox_reach(settings)
     if _of("redaction", service):
         yield tried(
@@ -65,7 +68,7 @@ def _reading(settings: Settings, service: str) -> Iterator[Check]:
             partial(machine.scan_reader, settings),
             "docs/runbooks/alerts.md#the-sandbox-is-unavailable",
         )
-        yield machine.text_recognition()
+        yield machine.text_recognition(is_required=Safeguard.TESSERACT in required)
         yield machine.older_formats()
         if settings.detectors:
             do = "docs/python.md#bring-your-own-recogniser"

@@ -66,21 +66,26 @@ def python() -> Check:
     return Check("python", OK, sys.version.split()[0])
 
 
-def sandbox() -> Check:
+def sandbox(*, requires_landlock: bool = False) -> Check:
     """Whether untrusted files can be parsed on this machine at all: a real run is made."""
     report = isolation_report()
     name, runbook = "sandbox", "docs/runbooks/alerts.md#the-sandbox-is-unavailable"
     if not report.get("isolated"):
         return Check(name, BROKEN, f"cannot be isolated at step {report.get('step')}", runbook)
     if report.get("landlock") == 0:
-        return Check(
-            name,
-            BROKEN,
-            "this kernel has no Landlock: a parser that a file has taken over can read all that "
-            "Lockgate's user can, keys and documents too",
-            "use a kernel with Landlock; until then LOCKGATE_REQUIRE_LANDLOCK=true holds all files "
-            "back: docs/runbooks/alerts.md#without-landlock",
+        found = "this kernel has no Landlock: "
+        if requires_landlock:
+            found += "no file is read, and uploads wait"
+        else:
+            found += (
+                "a parser that a file has taken over can read all that Lockgate's user can, keys "
+                "and documents too"
+            )
+        do = (
+            "use a kernel with Landlock; LOCKGATE_REQUIRE_LANDLOCK says whether files wait until "
+            "then: docs/runbooks/alerts.md#without-landlock"
         )
+        return Check(name, BROKEN, found, do)
     return Check(name, OK, "untrusted files are parsed without network, confined")
 
 
@@ -113,10 +118,13 @@ def scan_reader(settings: Settings) -> Check:
     return Check(name, BROKEN, found, "install Lockgate's locked requirements again")
 
 
-def text_recognition() -> Check:
+def text_recognition(*, is_required: bool = False) -> Check:
     """Whether the verifier has tesseract with English as its second engine, asked of itself."""
     name = "text recognition"
     program = shutil.which("tesseract")
+    if program is None and is_required:
+        found = "tesseract is not installed; new PDFs and pictures wait for it"
+        return Check(name, BROKEN, found, "install tesseract-ocr")
     if program is None:
         found = "tesseract is not installed; one engine both reads and verifies scans"
         return Check(name, ATTENTION, found, "install tesseract-ocr")
@@ -126,7 +134,7 @@ def text_recognition() -> Check:
     if "eng" in listed.stdout.split():
         return Check(name, OK, "the verifier reads scans with a second engine, tesseract")
     found = "tesseract does not know English"
-    return Check(name, BROKEN, found, "install tesseract-ocr-eng, or remove tesseract")
+    return Check(name, BROKEN, found, "install tesseract-ocr-eng")
 
 
 def older_formats() -> Check:

@@ -2,13 +2,15 @@
 
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
 from services.hosting.name_model import open_name_model
+from services.hosting.safeguards import list_required, settle_landlock
 from services.redaction.detectors.ner.scores import BELIEVED
 from services.redaction.ner.installed import find_installed
 from services.redaction.ner.published import DEFAULT
+from shared.domain.safeguards import Safeguard
 from shared.settings import Settings
 
 NAME = "name model"
-FETCH = "run 'lockgate models fetch', then restart Lockgate"
+FETCH = "run 'lockgate models fetch'"
 MEND = f"if the sandbox works, {FETCH}"
 _PROBE = "The social worker spoke to Daniel Okafor."
 
@@ -18,8 +20,12 @@ def check_name_model(settings: Settings) -> Check:
     alone = "the rules work alone and miss more names"
     if not settings.ner:
         return Check(NAME, ATTENTION, f"turned off; {alone}", "unset LOCKGATE_NER")
-    installed, scorer = find_installed(settings.models_dir), open_name_model(settings)
+    installed = find_installed(settings.models_dir)
+    scorer = open_name_model(settle_landlock(settings))
     if installed is None or scorer is None:
+        if Safeguard.NAME_MODEL in list_required(settings):
+            waiting = "new documents, typed text and new copies wait for it"
+            return Check(NAME, BROKEN, f"not in {settings.models_dir}; {waiting}", FETCH)
         return Check(NAME, ATTENTION, f"not in {settings.models_dir}; {alone}", FETCH)
     if not any(one.person >= BELIEVED for one in scorer.score_words(_PROBE)):
         do = "install Lockgate's locked requirements again"

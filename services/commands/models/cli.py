@@ -1,13 +1,15 @@
 """``lockgate models fetch``."""
 
+import os
 from pathlib import Path
 
 import click
 
-from services.redaction.ner.published import DEFAULT, MODELS
-from shared.domain.errors import LockgateError
+from services.redaction.ner.published import DEFAULT, MODELS, Published
+from shared.domain.errors import LockgateError, Unavailable
 from shared.system.progress import Progress
 
+HUB, HUB_VARIABLE = "https://huggingface.co", "HF_ENDPOINT"
 _WIDTH = 30
 _CHECKING = "Checking and installing the name model"
 
@@ -36,6 +38,29 @@ class _DownloadBar:
             click.echo(line, err=True)
 
 
+def fetch_with_progress(model: Published, source: Path | str, folder: Path) -> bool:
+    """Do what ``fetch_model`` does, and show on the terminal how far it is."""
+    from services.commands.models.fetching import fetch_model
+
+    size = sum(file.size for file in model.files.values())
+    label = f"Fetching {model.name} ({size / 1e6:.0f} MB, {model.licence} licence)"
+    doing = _CHECKING if isinstance(source, Path) else "Looking for the name model"
+    with Progress(doing) as progress:
+        return fetch_model(model, source, folder, _DownloadBar(label, size, progress).show_count)
+
+
+def fetch_for_command(folder: Path) -> None:
+    """Fetch the model for a command that needs it. Raises Unavailable ``name-model-missing``."""
+    try:
+        fetch_with_progress(DEFAULT, os.environ.get(HUB_VARIABLE) or HUB, folder)
+    except LockgateError as error:
+        said = (
+            f"No file was opened, because the name model could not be fetched. {error.message} "
+            "To work without the model, and miss more names, set LOCKGATE_NER=false."
+        )
+        raise Unavailable("name-model-missing", said, reason=error.code) from error
+
+
 @click.group()
 def models() -> None:
     """The model that finds names."""
@@ -52,8 +77,8 @@ def models() -> None:
 )
 @click.option(
     "--hub",
-    envvar="HF_ENDPOINT",
-    default="https://huggingface.co",
+    envvar=HUB_VARIABLE,
+    default=HUB,
     show_default=True,
     show_envvar=True,
     help="The hub, or a mirror of it.",
@@ -72,26 +97,23 @@ def fetch(name: str, hub: str, folder: Path | None, *, optional: bool) -> None:
     Without internet, give a FOLDER that holds the publisher's config.json, vocab.txt and
     model.safetensors.
     """
-    from services.commands.models.fetching import fetch_model
     from shared.settings import load_settings
 
-    settings, model = load_settings(), MODELS[name]
+    settings = load_settings()
     if optional and not settings.ner:
         return
-    size = sum(one.size for one in model.files.values())
-    label = f"Fetching {name} ({size / 1e6:.0f} MB, {model.licence} licence)"
     try:
-        with Progress(_CHECKING if folder else "Looking for the name model") as progress:
-            bar = _DownloadBar(label, size, progress)
-            fresh = fetch_model(model, folder or hub, settings.models_dir, bar.show_count)
+        fresh = fetch_with_progress(MODELS[name], folder or hub, settings.models_dir)
     except LockgateError as error:
         if not optional:
             raise
         click.echo(
-            f"{error.message}\nUntil then the rules work alone, and miss more names.", err=True
+            f"{error.message}\nUntil then the rules work alone on a practice site, and miss "
+            "more names. A live site's documents wait.",
+            err=True,
         )
         return
     if fresh:
-        click.echo(f"Installed {name} in {settings.models_dir}. Restart Lockgate if it is running.")
+        click.echo(f"Installed {name} in {settings.models_dir}.")
     elif not optional:
         click.echo(f"{name} is already installed in {settings.models_dir}.")

@@ -8,6 +8,7 @@ from services.commands.setup.configuration import _UNIT_FOLDER, PROGRAM, read_fi
 from services.commands.upgrade import releases
 from services.commands.upgrade.building import check_room, measure
 from services.commands.upgrade.progress import say
+from services.commands.upgrade.safeguards import check_safeguards
 from services.hosting.restore_marker import check_ready
 from shared.settings import Settings
 from shared.version import __version__
@@ -24,6 +25,7 @@ def replace_site(home: Path, variables: Mapping[str, str], archive: Path) -> Non
         check_ready(settings.data_dir)
         say(f"If this is interrupted, finish it with:\n  {again}")
         if home.resolve() != PROGRAM:
+            check_safeguards(settings)
             _check_site(home, variables, settings)
             _switch_over(home, settings)
         way_back = releases.read_way_back(PROGRAM)

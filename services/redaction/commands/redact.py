@@ -133,6 +133,10 @@ _MOSTLY_UNREAD = (
     "Most of the writing on page {} cannot be read by machine. Send the file through a review, "
     "where two people read it, or ask for a better scan."
 )
+_ONE_ENGINE = (
+    "It has a scanned page, and tesseract is not installed to check what was read there. Install "
+    "tesseract-ocr. To let one engine check itself, set LOCKGATE_REQUIRE_TESSERACT=false."
+)
 _NO_WORDS = (
     "It is a picture without words that a machine can read, so a person must look at it. Send "
     "the file through a review."
@@ -162,6 +166,8 @@ class Run:
     key: Ed25519PrivateKey = field(default_factory=new_signing_key, repr=False)
     passwords: tuple[str, ...] = field(default=(), repr=False)
     jobs: int = 1
+    holds_scans: bool = False
+    """Whether scans are held back, because no second engine could verify them."""
 
     def __post_init__(self) -> None:
         if self.audience.kind is AudienceKind.FAMILY:
@@ -583,6 +589,8 @@ def _add_missed(run: Run, part: Part, witness: pipeline.Witness) -> Part:
     unread = any(page.source is PageSource.NONE for page in reading.pages)  # it will be refused
     if reading.edition is EditionKind.TEXT or unread:
         return part
+    if run.holds_scans and any(page.source is PageSource.OCR for page in reading.pages):
+        raise Invalid("tesseract-missing", _ONE_ENGINE)
     dpi = choose_dpi(reading, run.dpi)
     witness.grounds = grounds = Grounds.draw(run.sandbox, part.source, reading, dpi)
     grounds.read(reading)

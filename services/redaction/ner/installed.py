@@ -65,6 +65,16 @@ def find_installed(folder: Path) -> Installed | None:
     return Installed(model, graph, manifest["graph"], manifest[VOCABULARY].split("\n"), labels)
 
 
+def describe_files(folder: Path) -> list[tuple[str, int, int, int]]:
+    """Return what changes whenever the model in a folder does; nothing if it cannot be seen."""
+    try:
+        files = [folder / MANIFEST, *sorted(folder.glob(_GRAPH.format("*")))]
+        facts = [(file.name, file.stat()) for file in files]
+    except OSError:
+        return []
+    return [(name, stat.st_ino, stat.st_size, stat.st_ctime_ns) for name, stat in facts]
+
+
 def install_model(model: Published, source: Path, work: Path, folder: Path) -> None:
     """Make the graph of the checked files in ``source``, and replace what is in ``folder``.
 

@@ -15,6 +15,7 @@ from services.redaction.ner.judge import LAYER, Judge
 from services.redaction.ner.program import KINDS
 from services.redaction.ner.scoring import Answer
 from shared.domain.errors import Invalid, Unavailable
+from shared.domain.safeguards import SafeguardMissing
 from shared.ports.sandbox import Frame, Limits, Sandbox
 from shared.ports.sandbox_pool import SandboxPool
 from shared.system.cores import map_in_order
@@ -61,7 +62,8 @@ class ModelProcesses:
     def ask(self, sequences: Sequence[Sequence[int]]) -> list[Answer]:
         """The answer for each sequence of tokens.
 
-        Raises Unavailable ``model-failed`` whatever went wrong, since the text is not the cause.
+        Raises SafeguardMissing as the sandbox does, and otherwise Unavailable ``model-failed``
+        whatever went wrong, since the text is not the cause.
         """
         parts = list(batched(sequences, _AT_ONCE, strict=False))
         answers = map_in_order(self._ask_one, parts, min(self._jobs, len(parts)))
@@ -70,6 +72,8 @@ class ModelProcesses:
     def _ask_one(self, sequences: Sequence[Sequence[int]]) -> list[Answer]:
         try:
             frame = self._pool.ask(self._start, json.dumps(sequences).encode())
+        except SafeguardMissing:
+            raise
         except (Invalid, Unavailable) as error:
             raise _make_failure(error.code) from error
         return _read_answers(frame, sequences, is_judged=self._is_judged)

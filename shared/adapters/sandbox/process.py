@@ -29,6 +29,7 @@ from shared.adapters.sandbox import landlock, seccomp, wire
 from shared.adapters.sandbox.scratch import Scratch
 from shared.domain.errors import Invalid, LockgateError, Unavailable
 from shared.domain.file_types.refusals import refusal_message
+from shared.domain.safeguards import SafeguardMissing
 from shared.ports.program import is_machine_fault
 from shared.ports.sandbox import Answering, Frame, Limits
 from shared.ports.source import BytesSource, Source
@@ -69,6 +70,17 @@ def _unavailable(step: str) -> Unavailable:
     )
 
 
+def report_missing_landlock() -> SafeguardMissing:
+    """Return the error for a kernel without Landlock, where that is required."""
+    return SafeguardMissing(
+        "sandbox-unavailable",
+        "No file is read, because this machine's kernel has no Landlock. Follow "
+        "docs/runbooks/alerts.md#without-landlock, or set LOCKGATE_REQUIRE_LANDLOCK=false to "
+        "accept the risk.",
+        step="landlock",
+    )
+
+
 def _stopped() -> Unavailable:
     return Unavailable("sandbox-stopped", "Reading the file was stopped from outside. Try again.")
 
@@ -78,7 +90,7 @@ class ProcessSandbox:
 
     ``code_folders`` are further folders programs may be loaded from, read-only, beside the
     project's own ``shared`` and ``services``. With ``require_landlock``, a process that Landlock
-    does not confine is given no byte: Unavailable ``sandbox-unavailable``, step ``landlock``.
+    does not confine is given no byte: SafeguardMissing ``sandbox-unavailable``.
     """
 
     def __init__(
@@ -114,7 +126,7 @@ class ProcessSandbox:
         try:
             walls = child.start(program, request)
             if self._require_landlock and not walls["landlock"]:
-                raise _unavailable("landlock")
+                raise report_missing_landlock()
             yield from child.frames()
         finally:
             child.end()

@@ -15,6 +15,7 @@ from services.cli import cli
 from services.commands.setup import machine
 from services.commands.upgrade import command, replacing
 from services.commands.upgrade.building import check_archive
+from shared.adapters.sandbox import landlock
 
 WRITTEN_BY_SETUP = 'SITE="lockgate-of-a-test"\nLOCKGATE_PORT="8080"\n'
 
@@ -91,3 +92,25 @@ def test_a_setting_in_a_comment_does_not_hold_the_upgrade_up(upgrade):
     _, steps = upgrade("# LOCKGATE_LOG_ENTRIES_PUBLIC=false\nNO_PROXY=localhost\n")
 
     assert steps == ["check", "stop"]
+
+
+@pytest.mark.parametrize("is_waived", [False, True])
+def test_missing_safeguards_are_named_before_a_live_site_stops(
+    upgrade, tmp_path, monkeypatch, is_waived
+):
+    """All at once, unless the settings go without them."""
+    monkeypatch.setattr(landlock, "version", lambda: 0)
+    monkeypatch.setenv("PATH", str(tmp_path))
+    lines = [
+        'LOCKGATE_PANEL_MAILBOX="reviews@panel.example"',
+        'LOCKGATE_MAIL_URL="smtp://127.0.0.1:1"',
+        f'LOCKGATE_MODELS_DIR="{tmp_path}/models"',
+    ]
+    if is_waived:
+        names = ("NER", "REQUIRE_LANDLOCK", "REQUIRE_TESSERACT")
+        lines += [f'LOCKGATE_{name}="false"' for name in names]
+    result, steps = upgrade("\n".join(lines) + "\n")
+
+    assert steps == (["check", "stop"] if is_waived else [])
+    for advice in ("lockgate models fetch", "without-landlock", "tesseract-ocr"):
+        assert (advice in result.stderr) is not is_waived

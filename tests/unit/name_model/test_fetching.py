@@ -1,5 +1,6 @@
 """``lockgate models fetch`` installs the pinned model whole or not at all."""
 
+import json
 import os
 import signal
 import subprocess
@@ -222,3 +223,35 @@ def test_a_mistyped_file_of_authorities_is_named(hub, settings, monkeypatch):
     """It is no fault of the models' folder."""
     monkeypatch.setenv("REQUESTS_CA_BUNDLE", "/no/such.pem")
     assert "REQUESTS_CA_BUNDLE" in fetch("--hub", hub.url.replace("http", "https")).output
+
+
+def redact(tmp_path, monkeypatch):
+    """Run ``lockgate redact`` on a name that only the model finds."""
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "people.json").write_text('{"entries": []}')
+    (tmp_path / "note.txt").write_text("The teacher saw okafor.")
+    words = "redact --register people.json --audience PUBLIC --out out note.txt"
+    return CliRunner().invoke(cli, words.split())
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("hub", "settings")
+def test_redact_fetches_the_model_with_progress(tiny, tmp_path, monkeypatch):
+    """The model then reads the file."""
+    monkeypatch.setattr("services.commands.models.cli.DEFAULT", tiny)
+    done = redact(tmp_path, monkeypatch)
+    assert (done.exit_code, "100%" in done.stderr) == (0, True)
+    (row,) = json.loads((tmp_path / "out" / "report.json").read_text())
+    assert row["found_by"] == "rules and model"
+
+
+@pytest.mark.usefixtures("settings")
+def test_redact_stops_with_advice_if_it_cannot_fetch_the_model(hub, tiny, tmp_path, monkeypatch):
+    """No copy is made by the rules alone."""
+    monkeypatch.setattr("services.commands.models.cli.DEFAULT", tiny)
+    hub.faults.append(404)
+    done = redact(tmp_path, monkeypatch)
+    assert done.exit_code != 0
+    assert "lockgate models fetch FOLDER" in done.stderr
+    assert "LOCKGATE_NER=false" in done.stderr
+    assert not (tmp_path / "out").exists()

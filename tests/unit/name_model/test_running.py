@@ -72,7 +72,7 @@ def test_words_are_scored_by_the_models_own_labels_in_their_order(installed, set
         (lambda one: change_manifest(one, name="somebody/else"), "model-outdated"),
     ],
 )
-def test_a_spoilt_model_stops_the_start_until_it_is_fetched_again(
+def test_a_spoilt_model_is_not_opened_until_it_is_fetched_again(
     installed, tiny, settings, tmp_path, spoil, code
 ):
     """Or is turned off."""

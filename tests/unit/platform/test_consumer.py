@@ -7,6 +7,7 @@ import pytest
 from shared.adapters.database.unit_of_work import SqlUnitOfWork
 from shared.contracts.envelope import signed, to_bytes
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
+from shared.domain.safeguards import SafeguardMissing
 from shared.observe.trace import hand_to, trace_id
 from shared.ports.bus import Message, Outcome, Received, Verdict
 from shared.ports.retry import DEFAULT_RACES
@@ -294,6 +295,7 @@ PATIENCE = Patience(first=1, cap=300, unavailable_attempts=100, crash_attempts=5
         (Unavailable("a", ""), 4, 0, Outcome(Verdict.RETRY, "a", 8)),
         (Unavailable("a", ""), 50, 4, Outcome(Verdict.RETRY, "a", 300)),
         (Unavailable("a", ""), 100, 0, Outcome(Verdict.DEAD, "a")),
+        (SafeguardMissing("a", ""), 9000, 0, Outcome(Verdict.RETRY, "a", 300)),
         (Conflict("things-stale", ""), 1, 0, Outcome(Verdict.RETRY, "things-stale", 1)),
         (Conflict("things-exists", ""), 1, 0, Outcome(Verdict.DEAD, "things-exists")),
         (Invalid("b", ""), 1, 0, Outcome(Verdict.DEAD, "b")),

@@ -4,8 +4,10 @@ import io
 from dataclasses import replace
 
 import pytest
+from click.testing import CliRunner
 from structlog.testing import capture_logs
 
+from services.cli import cli
 from services.commands.doctor import machine
 from services.commands.doctor.check import BROKEN, OK
 from services.hosting import composition, embedded
@@ -14,6 +16,7 @@ from services.intake.inspection.client import inspect
 from shared.adapters.sandbox import landlock, process
 from shared.domain.errors import Conflict, Unavailable
 from shared.ports.source import BytesSource
+from shared.settings import load_settings
 from tests.builders.intake.room import START
 from tests.builders.intake.site import Site
 from tests.installations import fresh_settings
@@ -82,7 +85,7 @@ def test_no_byte_is_read_where_landlock_is_required(settings):
 
 @pytest.mark.usefixtures("no_landlock")
 def test_a_file_that_was_held_back_is_read_once_that_is_allowed(settings, tmp_path):
-    """It is neither refused nor lost, and by default it is read."""
+    """It is neither refused nor lost, and a practice site reads it."""
     site = Site(tmp_path / "database")
     page = f"/requests/{site.ask(site.open_case(aware_at=START))[0]}"
     site.officer().upload(f"{page}/upload", {"file": (io.BytesIO(TEXT), "note.txt")}, of=page)
@@ -95,3 +98,36 @@ def test_a_file_that_was_held_back_is_read_once_that_is_allowed(settings, tmp_pa
     site.work()
     assert [one.state for one in site.find(Upload)] == [UploadState.ACCEPTED]
     site.close()
+
+
+@pytest.mark.usefixtures("no_landlock")
+@pytest.mark.parametrize(
+    "live",
+    [
+        {"panel_mailbox": "reviews@panel.example", "mail_url": "smtp://127.0.0.1:1"},
+        {"vault_url": "http://127.0.0.1:1", "base_url": "https://reviews.council.example"},
+        {"front_desk_url": "http://127.0.0.1:1", "base_url": "https://reviews.council.example"},
+    ],
+)
+def test_a_live_site_requires_landlock_unless_it_is_waived(settings, monkeypatch, live):
+    """On one machine and with separate services."""
+    monkeypatch.delenv("LOCKGATE_REQUIRE_LANDLOCK", raising=False)
+    settings = replace(settings, require_landlock=load_settings().require_landlock, **live)
+    with pytest.raises(Unavailable, match="step=landlock"):
+        inspect(composition.open_sandbox(settings), BytesSource(TEXT), "txt")
+    waived = replace(settings, require_landlock=False)
+    inspect(composition.open_sandbox(waived), BytesSource(TEXT), "txt")
+
+
+@pytest.mark.usefixtures("no_landlock")
+def test_redact_requires_landlock_unless_it_is_waived(tmp_path, monkeypatch):
+    """It says what to do, and writes nothing."""
+    monkeypatch.delenv("LOCKGATE_REQUIRE_LANDLOCK", raising=False)
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "people.json").write_text('{"entries": []}')
+    (tmp_path / "note.txt").write_bytes(TEXT)
+    words = "redact --register people.json --audience PUBLIC --out out note.txt"
+    done = CliRunner().invoke(cli, words.split())
+    assert done.exit_code != 0
+    assert "LOCKGATE_REQUIRE_LANDLOCK=false" in done.stderr
+    assert not (tmp_path / "out").exists()

@@ -10,6 +10,7 @@ data:
   # LOCKGATE_PARTNERSHIP_LOGO_FILE: /data/keys/logo.png
   # LOCKGATE_PAGE_DPI: "150"
   # LOCKGATE_OCR: "true"
+  # LOCKGATE_REQUIRE_TESSERACT: "true"
   # LOCKGATE_DETECTORS: MODULE:CALLABLE
   # LOCKGATE_NER: "true"
   # LOCKGATE_MODELS_DIR: /opt/venv/share/lockgate/models

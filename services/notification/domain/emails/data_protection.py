@@ -2,6 +2,11 @@
 
 from services.notification.domain.emails.words import Words
 
+_UNTIL_MENDED = (
+    "Nothing is lost, but statutory deadlines still run. Run 'lockgate doctor' on the server: it "
+    "says what to do. You will get this email each day until that is done."
+)
+
 EMAILS = {
     "export-agreed": Words(
         "Two people agreed to an export",
@@ -23,6 +28,26 @@ EMAILS = {
         "and its copies cannot be read or sent, but its statutory deadlines still run. Run "
         "'lockgate doctor' on the server: it names the case and the cause, and where to find the "
         "steps that mend it. Lockgate tries again every minute.",
+        "/",
+    ),
+    "name-model-missing": Words(
+        "Urgent: documents are waiting, because the name model is missing",
+        "The model that finds names is not installed, is damaged, or is for another version of "
+        "Lockgate. New documents, typed text and new copies wait for it, and so does a pack for "
+        f"the Panel that needs them. {_UNTIL_MENDED}",
+        "/",
+    ),
+    "landlock-missing": Words(
+        "Urgent: documents are waiting, because the server has no Landlock",
+        "The server's kernel does not have Landlock, which keeps a malicious file from reading "
+        "Lockgate's keys. Uploads, typed text and new copies wait for it, and so does a pack for "
+        f"the Panel that needs them. {_UNTIL_MENDED}",
+        "/",
+    ),
+    "tesseract-missing": Words(
+        "Urgent: PDFs and pictures are waiting, because tesseract is missing",
+        "The program tesseract, which reads pages a second time, is not installed. New PDFs and "
+        f"pictures wait for it. {_UNTIL_MENDED}",
         "/",
     ),
     "case-paused": Words(

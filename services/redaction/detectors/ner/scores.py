@@ -67,5 +67,5 @@ class Scores:
         return best
 
 
-Model = Callable[[str, str], Scores]
-"""Scores a text of a case, which is given by its reference."""
+Model = Callable[[str, str], Scores | None]
+"""Scores a text of a case, which is given by its reference. None leaves it to the rules alone."""

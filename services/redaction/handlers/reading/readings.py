@@ -67,6 +67,7 @@ from services.redaction.handlers.reading.repeats.repeated_pages import (
     find_recognised_reading,
     list_printed_files,
 )
+from services.redaction.handlers.reading.safeguards import NONE_REQUIRED, Safeguards
 from services.redaction.handlers.reading.twins import (
     hold_files_inside,
     hold_other_scans,
@@ -91,6 +92,7 @@ from services.redaction.handlers.rules.withholding.secret_origins import list_wi
 from services.redaction.handlers.rules.withholding.secret_search import search_files
 from shared.contracts.envelope import Event
 from shared.domain.errors import Invalid, Unavailable
+from shared.domain.safeguards import Safeguard
 from shared.ports.retry import commit_with_retry, is_lost_race, retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import WRONG_CHILD, Vault
@@ -134,6 +136,7 @@ def on_document_accepted(
     ocr: bool = True,
     publisher: str = "",
     unpack: ReadFile | None = None,
+    safeguards: Safeguards = NONE_REQUIRED,
 ) -> None:
     """Read a new document or version and propose what to take out.
 
@@ -149,6 +152,7 @@ def on_document_accepted(
     ``publisher`` is the partnership's name, which is not proposed in its own papers.
     It also takes ``reading.requested``, by which an officer has the same original read again.
     A wrong child's document is only unpacked, by ``unpack``, which need recognise no text.
+    Raises SafeguardMissing while the document needs one of the ``safeguards`` that is not there.
     """
     review = retry_transaction(partial(_begin, event, units), is_race=is_lost_race)
     with units() as lookup:
@@ -159,6 +163,8 @@ def on_document_accepted(
         return
     if not _is_waiting_for(event, review):
         return
+    # Detection would say so too, but only after every scan had been recognised, at each attempt.
+    safeguards.require(Safeguard.NAME_MODEL)
 
     with units() as lookup:
         is_read_as_paper = _is_read_as_paper(review, lookup)

@@ -42,10 +42,13 @@ from services.redaction.handlers.documents.register.stored_register import (
 )
 from services.redaction.handlers.documents.reviews import reading_context, source_context
 from services.redaction.handlers.reading.repeats.repeated_pages import list_printed_files
+from services.redaction.handlers.reading.safeguards import NONE_REQUIRED, Safeguards
 from services.redaction.handlers.reading.sealed_caches import ignore_damaged_cache
 from services.redaction.readers.host.client import render_pages
 from shared.domain.errors import Invalid
+from shared.domain.safeguards import Safeguard
 from shared.ports.sandbox import Sandbox
+from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 
@@ -58,13 +61,15 @@ _FORM_OF_GROUNDS = 1
 class VerifierReadings:
     """Gives the verifier's reading of an item's pages, drawn at ``dpi``, and makes it if need be.
 
-    Raises Invalid for a file that cannot be drawn, and what ``ask_verifier`` raises.
+    Raises Invalid for a file that cannot be drawn, SafeguardMissing for a reading that would
+    be made without tesseract, and what ``ask_verifier`` raises.
     """
 
     units: UnitOfWorkFactory
     vault: Vault
     sandbox: Sandbox
     dpi: int
+    safeguards: Safeguards = NONE_REQUIRED
     _service: object = field(default_factory=object, init=False)  # two in a process share no pages
 
     def list_readings(
@@ -144,7 +149,7 @@ class VerifierReadings:
             if self._is_sealed(name):
                 with ignore_damaged_cache(item):
                     return Grounds.load(self.vault.open(name, context, actor))
-            source = self.vault.open(item.object, source_context(item), actor)
+            source = self._open_source(item, actor)
             grounds = Grounds.draw(self.sandbox, source, reading, choose_dpi(reading, self.dpi))
             grounds.read(reading)
             self.vault.seal(name, context, grounds.dump(), actor)
@@ -161,7 +166,7 @@ class VerifierReadings:
             name = self._name_scans(item, reading, numbers)
             if not self._is_sealed(name):
                 own, dpi = ShownPages(), choose_dpi(reading, self.dpi)
-                source = self.vault.open(item.object, source_context(item), actor)
+                source = self._open_source(item, actor)
                 own.sample_key = token_hex()
                 own.draw_and_read(reading, render_pages(self.sandbox, source, dpi, tuple(numbers)))
                 self.vault.seal(name, reading_context(item), own.dump(), actor)
@@ -177,7 +182,7 @@ class VerifierReadings:
         if numbers and not self._is_sealed(name):
             typed = {page.number: page for page in reading.pages if page.number in numbers}
             own, dpi = ShownPages(), choose_dpi(reading, self.dpi)
-            source = self.vault.open(item.object, source_context(item), actor)
+            source = self._open_source(item, actor)
             for one in render_pages(self.sandbox, source, dpi, tuple(typed)):
                 if one.number in typed:
                     own.add(show_page(one, typed[one.number], reading))
@@ -185,6 +190,11 @@ class VerifierReadings:
             own.read(list(typed), models=False, reading=reading)
             self.vault.seal(name, reading_context(item), own.dump(), actor)
         return name
+
+    def _open_source(self, item: Item, actor: Actor) -> Source:
+        """The original, for a new reading. That is kept for good, so it waits for its engine."""
+        self.safeguards.require(Safeguard.TESSERACT)
+        return self.vault.open(item.object, source_context(item), actor)
 
     def _find_twins(self, item: Item, digest: str | None, beside: Sequence[Item]) -> list[Item]:
         """The case's identical files."""
