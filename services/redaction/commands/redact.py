@@ -41,7 +41,7 @@ from services.redaction.domain.reading.recognised import (
     overlaps,
 )
 from services.redaction.domain.recipients.policy import POLICY_VERSION
-from services.redaction.domain.register.entries import Register, dump_register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import (
     BY_NUMBER,
     Category,
@@ -72,7 +72,6 @@ from services.redaction.engine.names.case_names import (
 )
 from services.redaction.engine.names.identifying import identify_names, list_named
 from services.redaction.engine.proving.grounds import Grounds
-from services.redaction.engine.proving.shown_pages import list_scanned_pages
 from services.redaction.proof.certificate import Lines, Provenance, issue_certificate
 from services.redaction.proof.report import Finding, Report
 from services.redaction.readers.base.completeness import warnings_of
@@ -594,8 +593,7 @@ def _add_missed(run: Run, part: Part, witness: pipeline.Witness) -> Part:
     dpi = choose_dpi(reading, run.dpi)
     witness.grounds = grounds = Grounds.draw(run.sandbox, part.source, reading, dpi)
     grounds.read(reading)
-    shown.sample_key = dump_register(run.register)
-    if numbers := tuple(p.number for p in list_scanned_pages(reading) if p.number not in grounds):
+    if numbers := tuple(p.number for p in reading.pages if p.number not in grounds):
         shown.draw_and_read(reading, render_pages(run.sandbox, part.source, dpi, numbers))
     found = find_missed(
         reading, witness.list_readings(), part.spans, run.register, run.find, not_seen(reading)

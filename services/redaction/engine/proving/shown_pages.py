@@ -10,7 +10,7 @@ import os
 import threading
 import weakref
 import zlib
-from collections.abc import Hashable, Iterator
+from collections.abc import Container, Hashable, Iterator
 from dataclasses import asdict, dataclass, replace
 from itertools import batched, chain
 from typing import Any
@@ -92,16 +92,29 @@ class ShownPages:
         with self.lock:
             return {number: one.reading for number, one in self._pages.items() if one.reading}
 
-    def draw_and_read(self, reading: Reading, drawn: Iterator[RenderedPage]) -> None:
-        """Keep the scanned pages among those drawn, and have the verifier read them.
+    def draw_and_read(
+        self, reading: Reading, drawn: Iterator[RenderedPage], confirmed: Container[int] = ()
+    ) -> None:
+        """Keep the pages that are drawn, and have the verifier read them.
+
+        On the ``confirmed`` pages, every glyph is known to draw the letter that the file stores.
+        Their typed lines are only sampled. Any other page could hide a name in one line.
 
         Raises Invalid ``pages-do-not-match``, and what ``ask_verifier`` raises.
         """
-        scanned = {page.number: page for page in list_scanned_pages(reading)}
-        for one in drawn:
-            if one.number in scanned:
-                self.add(show_page(one, scanned[one.number], reading))
-        self.read(list(scanned), models=may_use_models(reading), reading=reading)
+        pages = {page.number: page for page in reading.pages}
+        numbers = []
+        for page in drawn:
+            if page.number in pages:
+                self.add(show_page(page, pages[page.number], reading))
+                numbers.append(page.number)
+        scanned = {page.number for page in list_scanned_pages(reading)}
+        # Without tesseract, the models would cost a typed page many times all the rest.
+        for some, models in (
+            ([number for number in numbers if number in scanned], may_use_models(reading)),
+            ([number for number in numbers if number not in scanned], False),
+        ):
+            self.read(some, models=models, reading=reading, confirmed=confirmed)
 
     def read(
         self,
@@ -109,6 +122,7 @@ class ShownPages:
         *,
         models: bool,
         reading: Reading | None = None,
+        confirmed: Container[int] = (),
         are_grounds: bool = False,
     ) -> None:
         """Have the verifier read those of these pages that are held and that it has not read."""
@@ -119,6 +133,8 @@ class ShownPages:
                 if reading:
                     pages = [
                         one | {"words": _list_typed(reading, one["number"], one["dpi"])}
+                        if one["number"] in confirmed
+                        else one
                         for one in pages
                     ]
                 given = {

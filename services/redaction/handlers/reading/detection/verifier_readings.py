@@ -34,7 +34,6 @@ from services.redaction.engine.proving.shown_pages import (
     extract_readings,
     list_scanned_pages,
     share_shown_pages,
-    show_page,
 )
 from services.redaction.handlers.documents.register.stored_register import (
     CaseSecrets,
@@ -99,6 +98,10 @@ class VerifierReadings:
         scanned, typed = _sort_pages(reading, whole)
         if digest and is_paged:
             self._seal_typed_pages(item, reading, typed, actor)
+        if typed and self._is_sealed(typed_name := self._name_typed(item, reading, typed)):
+            with ignore_damaged_cache(item):
+                sealed = self.vault.open(typed_name, reading_context(item), actor)
+                readings = extract_readings(sealed) | readings
         if not scanned:
             return readings
         name = partial(self._name_scans, reading=reading, numbers=scanned)
@@ -165,11 +168,7 @@ class VerifierReadings:
                 return shown
             name = self._name_scans(item, reading, numbers)
             if not self._is_sealed(name):
-                own, dpi = ShownPages(), choose_dpi(reading, self.dpi)
-                source = self._open_source(item, actor)
-                own.sample_key = token_hex()
-                own.draw_and_read(reading, render_pages(self.sandbox, source, dpi, tuple(numbers)))
-                self.vault.seal(name, reading_context(item), own.dump(), actor)
+                self._read_and_seal(name, item, reading, numbers, actor)
             shown.load(self.vault.open(name, reading_context(item), actor))
         return shown
 
@@ -177,19 +176,22 @@ class VerifierReadings:
         self, item: Item, reading: Reading, numbers: Sequence[int], actor: Actor
     ) -> str:
         """Have typed pages without pictures drawn whole, read and sealed; gives the object."""
-        _, every = _sort_pages(reading, [page.number for page in reading.pages])
-        name = self._name_some(f"{self._name(item)}.typed", numbers, every)
+        name = self._name_typed(item, reading, numbers)
         if numbers and not self._is_sealed(name):
-            typed = {page.number: page for page in reading.pages if page.number in numbers}
-            own, dpi = ShownPages(), choose_dpi(reading, self.dpi)
-            source = self._open_source(item, actor)
-            for one in render_pages(self.sandbox, source, dpi, tuple(typed)):
-                if one.number in typed:
-                    own.add(show_page(one, typed[one.number], reading))
-            own.sample_key = token_hex()
-            own.read(list(typed), models=False, reading=reading)
-            self.vault.seal(name, reading_context(item), own.dump(), actor)
+            self._read_and_seal(name, item, reading, numbers, actor)
         return name
+
+    def _read_and_seal(
+        self, name: str, item: Item, reading: Reading, numbers: Sequence[int], actor: Actor
+    ) -> None:
+        source, dpi = self._open_source(item, actor), choose_dpi(reading, self.dpi)
+        # A page has a ground only if each of its glyphs draws the letter that the file stores.
+        confirmed = self.open_grounds(item, reading, actor) or ()
+        own = ShownPages()
+        own.sample_key = token_hex()
+        drawn = render_pages(self.sandbox, source, dpi, tuple(numbers))
+        own.draw_and_read(reading, drawn, confirmed)
+        self.vault.seal(name, reading_context(item), own.dump(), actor)
 
     def _open_source(self, item: Item, actor: Actor) -> Source:
         """The original, for a new reading. That is kept for good, so it waits for its engine."""
@@ -237,6 +239,10 @@ class VerifierReadings:
     def _name_scans(self, item: Item, reading: Reading, numbers: Sequence[int]) -> str:
         every = [page.number for page in list_scanned_pages(reading)]
         return self._name_some(self._name(item), numbers, every)
+
+    def _name_typed(self, item: Item, reading: Reading, numbers: Sequence[int]) -> str:
+        _, every = _sort_pages(reading, [page.number for page in reading.pages])
+        return self._name_some(f"{self._name(item)}.typed", numbers, every)
 
     def _name_some(self, name_of_all: str, numbers: Sequence[int], every: Sequence[int]) -> str:
         """The object for some pages of a kind. One that has them all serves for any of them."""
