@@ -6,7 +6,7 @@
 #
 # BASE_IMAGE may name a digest. So may PYTHON_IMAGE, whose /usr/local is copied in, because Debian's
 # own Python is too old. It must be made from the same release of Debian as BASE_IMAGE.
-# EXTRAS installs further Debian packages: tesseract-ocr reads scans a second time;
+# EXTRAS installs further Debian packages: tesseract-ocr, the default, reads scans a second time;
 # libreoffice-writer, -calc and -impress older office files; libheif1 HEIC pictures.
 # The name model comes from HF_ENDPOINT; MODEL=none leaves it out.
 # AUTHORITY is a further certificate authority to trust, as PEM. The target `trial` adds the examples.
@@ -73,7 +73,7 @@ RUN --mount=type=cache,target=/opt/venv/share/lockgate/models,sharing=locked \
  && cp /opt/venv/share/lockgate/models/ner* /opt/models; fi
 
 FROM python AS lockgate
-ARG EXTRAS=""
+ARG EXTRAS="tesseract-ocr"
 RUN if [ -n "${EXTRAS}" ]; then apt-get update -qq \
  && apt-get install -y -qq --no-install-recommends ${EXTRAS} >/dev/null \
  && apt-get clean && rm -rf /var/lib/apt/lists/* /var/log/dpkg.log /var/log/apt /var/cache/apt/*.bin; fi
