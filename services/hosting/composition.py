@@ -10,6 +10,7 @@ import hashlib
 import json
 import threading
 from collections.abc import Callable, Sequence
+from contextlib import closing
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -428,9 +429,18 @@ def build_redaction(
         publisher=Publisher(
             ground.settings.partnership_name.strip(),
             ground.settings.panel_name,
-            load_logo(ground.settings.partnership_logo_file, sandbox),
+            read_logo(settings),
         ),
     )
+
+
+def read_logo(settings: Settings) -> bytes:
+    """The partnership's logo; raises Invalid ``setting-invalid``.
+
+    It is the operator's own file, and the start needs it, so it does not wait for Landlock.
+    """
+    with closing(ProcessSandbox()) as sandbox:
+        return load_logo(settings.partnership_logo_file, sandbox)
 
 
 def document_key(settings: Settings, identity: Identity) -> DocumentKey:

@@ -2,6 +2,7 @@
 
 import threading
 import time
+from collections.abc import Collection
 
 from services.redaction.detectors.ner.scores import Scores
 from services.redaction.ner.head import load_head
@@ -19,7 +20,9 @@ from shared.system.cores import count_cores
 _RETRY_SECONDS = 60.0  # files that could not be read may open again without having changed
 
 
-def open_name_model(settings: Settings, jobs: int = 1) -> Scorer | None:
+def open_name_model(
+    settings: Settings, jobs: int = 1, *, needs_landlock: bool = True
+) -> Scorer | None:
     """The model, or None if it is turned off or was never fetched. Starts no process yet.
 
     Its processes may read the graph and no other file beside the code. Raises Corrupt
@@ -28,7 +31,8 @@ def open_name_model(settings: Settings, jobs: int = 1) -> Scorer | None:
     installed = find_installed(settings.models_dir) if settings.ner else None
     if installed is None:
         return None
-    sandbox = ProcessSandbox((str(installed.graph),), require_landlock=not settings.waives_landlock)
+    require_landlock = needs_landlock and not settings.waives_landlock
+    sandbox = ProcessSandbox((str(installed.graph),), require_landlock=require_landlock)
     judge, head = load_judge(installed), load_head(installed)
     processes = ModelProcesses(installed, sandbox, min(jobs, count_cores()), judge, head)
     vocabulary = Vocabulary(installed.pieces, uncased=installed.model.uncased)
@@ -41,8 +45,8 @@ class NameModel:
     A model that is damaged or outdated counts as missing. Safe to share between threads.
     """
 
-    def __init__(self, settings: Settings, jobs: int, *, is_required: bool) -> None:
-        self._settings, self._jobs, self._is_required = settings, jobs, is_required
+    def __init__(self, settings: Settings, jobs: int, required: Collection[Safeguard]) -> None:
+        self._settings, self._jobs, self._required = settings, jobs, required
         self._lock = threading.Lock()
         self._scorer: Scorer | None = None
         self._files: object = None
@@ -57,7 +61,7 @@ class NameModel:
                 # A disk can damage a file without changing its date, so every byte is checked.
                 if error.code != FAILED or self._open(check_bytes=True):
                     raise
-        if self._is_required:
+        if Safeguard.NAME_MODEL in self._required:
             raise report_missing(Safeguard.NAME_MODEL)
         return None
 
@@ -76,8 +80,9 @@ class NameModel:
             return self._scorer
 
     def _load(self) -> Scorer | None:
+        needs_landlock = Safeguard.LANDLOCK in self._required
         try:
-            return open_name_model(self._settings, self._jobs)
+            return open_name_model(self._settings, self._jobs, needs_landlock=needs_landlock)
         except Corrupt as error:
             # Imported here: the log brings libraries that `lockgate redact` need not wait for.
             from shared.observe.log import logger  # noqa: PLC0415

@@ -6,7 +6,6 @@ machine that has Python, so it requires only what its settings ask for.
 
 import shutil
 from collections.abc import Callable
-from dataclasses import replace
 
 from services.hosting.name_model import NameModel
 from services.redaction.handlers.reading.safeguards import Safeguards
@@ -18,10 +17,10 @@ from shared.settings import Settings
 
 def list_required(settings: Settings) -> list[Safeguard]:
     """Return the safeguards for which this site's work waits."""
-    live = is_live(settings, apart=bool(settings.vault_url or settings.front_desk_url))
+    live = _is_live(settings)
     is_required = {
         Safeguard.NAME_MODEL: live and settings.ner,
-        Safeguard.LANDLOCK: settings.require_landlock or (live and not settings.waives_landlock),
+        Safeguard.LANDLOCK: requires_landlock(settings),
         Safeguard.TESSERACT: live and settings.ocr and settings.require_tesseract,
     }
     return [safeguard for safeguard in Safeguard if is_required[safeguard]]
@@ -29,18 +28,17 @@ def list_required(settings: Settings) -> list[Safeguard]:
 
 def requires_landlock(settings: Settings) -> bool:
     """Return whether this site reads no file without Landlock."""
-    return Safeguard.LANDLOCK in list_required(settings)
+    return _is_live(settings) if settings.require_landlock is None else settings.require_landlock
 
 
-def settle_landlock(settings: Settings) -> Settings:
-    """Return the settings with this site's answer to whether it requires Landlock."""
-    return replace(settings, require_landlock=requires_landlock(settings))
+def _is_live(settings: Settings) -> bool:
+    return is_live(settings, apart=bool(settings.vault_url or settings.front_desk_url))
 
 
 def open_safeguards(settings: Settings, jobs: int = 1) -> tuple[Safeguards, NameModel]:
     """Return the site's safeguards, and the name model that is one of them."""
     required = list_required(settings)
-    model = NameModel(settle_landlock(settings), jobs, is_required=Safeguard.NAME_MODEL in required)
+    model = NameModel(settings, jobs, required)
     is_present: dict[Safeguard, Callable[[], bool]] = {
         Safeguard.NAME_MODEL: model.is_installed,
         Safeguard.LANDLOCK: lambda: landlock.version() > 0,

@@ -2,7 +2,7 @@
 
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
 from services.hosting.name_model import open_name_model
-from services.hosting.safeguards import list_required, settle_landlock
+from services.hosting.safeguards import list_required, requires_landlock
 from services.redaction.detectors.ner.scores import BELIEVED
 from services.redaction.ner.installed import find_installed
 from services.redaction.ner.published import DEFAULT
@@ -21,7 +21,7 @@ def check_name_model(settings: Settings) -> Check:
     if not settings.ner:
         return Check(NAME, ATTENTION, f"turned off; {alone}", "unset LOCKGATE_NER")
     installed = find_installed(settings.models_dir)
-    scorer = open_name_model(settle_landlock(settings))
+    scorer = open_name_model(settings, needs_landlock=requires_landlock(settings))
     if installed is None or scorer is None:
         if Safeguard.NAME_MODEL in list_required(settings):
             waiting = "new documents, typed text and new copies wait for it"

@@ -1,6 +1,5 @@
 """``lockgate models fetch``."""
 
-import os
 from pathlib import Path
 
 import click
@@ -9,7 +8,6 @@ from services.redaction.ner.published import DEFAULT, MODELS, Published
 from shared.domain.errors import LockgateError, Unavailable
 from shared.system.progress import Progress
 
-HUB, HUB_VARIABLE = "https://huggingface.co", "HF_ENDPOINT"
 _WIDTH = 30
 _CHECKING = "Checking and installing the name model"
 
@@ -51,8 +49,9 @@ def fetch_with_progress(model: Published, source: Path | str, folder: Path) -> b
 
 def fetch_for_command(folder: Path) -> None:
     """Fetch the model for a command that needs it. Raises Unavailable ``name-model-missing``."""
+    hub = fetch.make_context("fetch", []).params["hub"]  # the one that `models fetch` would use
     try:
-        fetch_with_progress(DEFAULT, os.environ.get(HUB_VARIABLE) or HUB, folder)
+        fetch_with_progress(DEFAULT, hub, folder)
     except LockgateError as error:
         said = (
             f"No file was opened, because the name model could not be fetched. {error.message} "
@@ -77,8 +76,8 @@ def models() -> None:
 )
 @click.option(
     "--hub",
-    envvar=HUB_VARIABLE,
-    default=HUB,
+    envvar="HF_ENDPOINT",
+    default="https://huggingface.co",
     show_default=True,
     show_envvar=True,
     help="The hub, or a mirror of it.",

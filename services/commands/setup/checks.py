@@ -21,7 +21,6 @@ from services.commands.setup.machine import USER, acting_as_site, has_user, name
 from services.hosting import composition
 from services.hosting.statements import load_statements
 from services.intake.review.handlers.rapid_review.sections_file import load_sections
-from services.redaction.engine.papers.logo import load_logo
 from shared.adapters.mail.smime import read_certificate
 from shared.crypto.document_keys import operator_document_key
 from shared.domain.errors import Conflict, Invalid, LockgateError
@@ -258,8 +257,7 @@ def _open_what_a_start_opens(settings: Settings) -> None:
     compose.open_mail(settings, clock)
     load_statements(settings)
     load_sections(settings.review_sections_file)
-    if settings.partnership_logo_file:
-        load_logo(settings.partnership_logo_file, composition.open_sandbox(settings))
+    composition.read_logo(settings)
     if file := settings.panel_key_file:
         with _naming("panel_key_file"):
             composition.read_panel(settings)

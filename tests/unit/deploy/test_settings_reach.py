@@ -93,7 +93,9 @@ def test_a_service_is_given_every_setting_that_it_starts_with(service: str, tmp_
     compose_apart(service, Recording(**asdict(load_settings()) | own))
     assert "LOCKGATE_BASE_URL" in read
     # Given the mailbox without the mail server, the other services would announce a rehearsal.
-    assert (read & DOCUMENTED) - list_given(f"{service}-api") <= {"LOCKGATE_PANEL_MAILBOX"}
+    # Each service asks whether the site is live. Without the mailboxes, its address tells it.
+    mailboxes = {f"LOCKGATE_{body}_MAILBOX" for body in ("PANEL", "DFE", "OFSTED", "NSPCC")}
+    assert (read & DOCUMENTED) - list_given(f"{service}-api") <= mailboxes
 
 
 def test_each_secret_is_one_service_s() -> None:

@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 from click.testing import CliRunner
 from structlog.testing import capture_logs
+from werkzeug.test import Client
 
 from services.cli import cli
 from services.commands.doctor import machine
@@ -17,6 +18,7 @@ from shared.adapters.sandbox import landlock, process
 from shared.domain.errors import Conflict, Unavailable
 from shared.ports.source import BytesSource
 from shared.settings import load_settings
+from tests.builders.files import photograph
 from tests.builders.intake.room import START
 from tests.builders.intake.site import Site
 from tests.installations import fresh_settings
@@ -131,3 +133,12 @@ def test_redact_requires_landlock_unless_it_is_waived(tmp_path, monkeypatch):
     assert done.exit_code != 0
     assert "LOCKGATE_REQUIRE_LANDLOCK=false" in done.stderr
     assert not (tmp_path / "out").exists()
+
+
+@pytest.mark.usefixtures("no_landlock")
+def test_a_site_with_a_logo_starts_while_its_files_wait(settings, tmp_path):
+    """The logo is the only file that a start reads."""
+    (logo := tmp_path / "logo.png").write_bytes(photograph())
+    settings = replace(settings, require_landlock=True, partnership_logo_file=logo)
+    with embedded.running(settings, lambda _site: None) as (site, _server):
+        assert Client(site.wsgi()).get("/sign-in", base_url=settings.base_url).status_code == 200
