@@ -15,7 +15,6 @@ def upgrade() -> None:
         sa.Column("id", TEXT, autoincrement=False, nullable=False),
         sa.Column("seen_at", sa.DateTime(timezone=True), nullable=False),
         sa.Column("emailed_at", sa.DateTime(timezone=True), nullable=False),
-        sa.Column("revision", sa.BigInteger(), nullable=False),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_safeguard_outage")),
     )
 
