@@ -10,6 +10,7 @@ import hashlib
 import json
 import threading
 from collections.abc import Callable, Sequence
+from contextlib import closing
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -33,7 +34,7 @@ from services.hosting.identity import (
     rewrap_secrets,
     signing_key,
 )
-from services.hosting.name_model import open_name_model
+from services.hosting.safeguards import open_safeguards, requires_landlock
 from services.hosting.statements import load_statements
 from services.intake import queue_names
 from services.intake.api.client_description import Describe, describe_nothing
@@ -186,7 +187,7 @@ def count_consumers() -> int:
 
 def open_sandbox(settings: Settings) -> Sandbox:
     """The sandbox in which a service reads files."""
-    return CountedSandbox(ProcessSandbox(require_landlock=settings.require_landlock))
+    return CountedSandbox(ProcessSandbox(require_landlock=requires_landlock(settings)))
 
 
 def warn_without_landlock(settings: Settings) -> None:
@@ -194,7 +195,7 @@ def warn_without_landlock(settings: Settings) -> None:
     if not landlock.version():
         logger().warning(
             "landlock-missing",
-            state="files-held-back" if settings.require_landlock else "files-read",
+            state="files-held-back" if requires_landlock(settings) else "files-read",
             reason="nothing would keep a parser from reading keys: run 'lockgate doctor'",
         )
 
@@ -416,8 +417,11 @@ def build_redaction(
     others: OtherServices = NOT_CONNECTED,
 ) -> Service:
     """Redaction, with the name model and the operator's own recognisers."""
-    model = open_name_model(ground.settings, jobs=2)  # as many as a worker's consumers
-    detect, quick = make_detections(ground.settings.detectors, ground.settings.ner_model, model)
+    settings = ground.settings
+    safeguards, model = open_safeguards(settings, jobs=2)  # as many as a worker's consumers
+    detect, quick = make_detections(
+        settings.detectors, settings.ner_model, model if settings.ner else None
+    )
     return redaction.build(
         units=units,
         vault=vault,
@@ -429,6 +433,7 @@ def build_redaction(
         verify=ground.identity.verify,
         detect=detect,
         detect_in_requests=quick,
+        safeguards=safeguards,
         page_dpi=ground.settings.page_dpi,
         ocr=ground.settings.ocr,
         releases=releases,
@@ -437,9 +442,18 @@ def build_redaction(
         publisher=Publisher(
             ground.settings.partnership_name.strip(),
             ground.settings.panel_name,
-            load_logo(ground.settings.partnership_logo_file, sandbox),
+            read_logo(settings),
         ),
     )
+
+
+def read_logo(settings: Settings) -> bytes:
+    """The partnership's logo; raises Invalid ``setting-invalid``.
+
+    It is the operator's own file, and the start needs it, so it does not wait for Landlock.
+    """
+    with closing(ProcessSandbox()) as sandbox:
+        return load_logo(settings.partnership_logo_file, sandbox)
 
 
 def document_key(settings: Settings, identity: Identity) -> DocumentKey:

@@ -41,7 +41,7 @@ from services.redaction.domain.reading.recognised import (
     overlaps,
 )
 from services.redaction.domain.recipients.policy import POLICY_VERSION
-from services.redaction.domain.register.entries import Register, dump_register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import (
     BY_NUMBER,
     Category,
@@ -72,7 +72,6 @@ from services.redaction.engine.names.case_names import (
 )
 from services.redaction.engine.names.identifying import identify_names, list_named
 from services.redaction.engine.proving.grounds import Grounds
-from services.redaction.engine.proving.shown_pages import list_scanned_pages
 from services.redaction.proof.certificate import Lines, Provenance, issue_certificate
 from services.redaction.proof.report import Finding, Report
 from services.redaction.readers.base.completeness import warnings_of
@@ -133,6 +132,10 @@ _MOSTLY_UNREAD = (
     "Most of the writing on page {} cannot be read by machine. Send the file through a review, "
     "where two people read it, or ask for a better scan."
 )
+_ONE_ENGINE = (
+    "It has a scanned page, and tesseract is not installed to check what was read there. Install "
+    "tesseract-ocr. To let one engine check itself, set LOCKGATE_REQUIRE_TESSERACT=false."
+)
 _NO_WORDS = (
     "It is a picture without words that a machine can read, so a person must look at it. Send "
     "the file through a review."
@@ -162,6 +165,8 @@ class Run:
     key: Ed25519PrivateKey = field(default_factory=new_signing_key, repr=False)
     passwords: tuple[str, ...] = field(default=(), repr=False)
     jobs: int = 1
+    holds_scans: bool = False
+    """Whether scans are held back, because no second engine could verify them."""
 
     def __post_init__(self) -> None:
         if self.audience.kind is AudienceKind.FAMILY:
@@ -583,11 +588,12 @@ def _add_missed(run: Run, part: Part, witness: pipeline.Witness) -> Part:
     unread = any(page.source is PageSource.NONE for page in reading.pages)  # it will be refused
     if reading.edition is EditionKind.TEXT or unread:
         return part
+    if run.holds_scans and any(page.source is PageSource.OCR for page in reading.pages):
+        raise Invalid("tesseract-missing", _ONE_ENGINE)
     dpi = choose_dpi(reading, run.dpi)
     witness.grounds = grounds = Grounds.draw(run.sandbox, part.source, reading, dpi)
     grounds.read(reading)
-    shown.sample_key = dump_register(run.register)
-    if numbers := tuple(p.number for p in list_scanned_pages(reading) if p.number not in grounds):
+    if numbers := tuple(p.number for p in reading.pages if p.number not in grounds):
         shown.draw_and_read(reading, render_pages(run.sandbox, part.source, dpi, numbers))
     found = find_missed(
         reading, witness.list_readings(), part.spans, run.register, run.find, not_seen(reading)
