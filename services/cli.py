@@ -14,7 +14,7 @@ from typing import Any
 
 import click
 
-from services.commands.accounts.cli import add_administrator, reset_link
+from services.commands.accounts.cli import add_administrator, confirm_accounts, reset_link
 from services.commands.backup.cli import backup, restore
 from services.commands.dead_letters import dead_letters
 from services.commands.demo.cli import add_demo_people, code, demo
@@ -69,6 +69,7 @@ def main() -> int:
 
 
 cli.add_command(add_administrator)
+cli.add_command(confirm_accounts)
 cli.add_command(add_demo_people)
 cli.add_command(backup)
 cli.add_command(bring_in)

@@ -47,7 +47,12 @@ def blueprint(desk: Desk) -> Blueprint:
             raise Refused("not-allowed", "Only storage may ask about a reviewer's token.")
         # The secret comes in the body, because proxies quote addresses in their errors.
         holder = reviewer_tokens.find_holder(desk, request.form.get("secret", ""))
-        return json_answer({"holder": asdict(holder) if holder else None})
+        if holder is None:
+            return json_answer({"holder": None})
+        # A flag that is not set is left out, so that the storage of the release before can read it.
+        return json_answer(
+            {"holder": {name: value for name, value in asdict(holder).items() if value}}
+        )
 
     return api
 

@@ -81,6 +81,7 @@ from shared.ports.retry import commit_with_retry
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
+from shared.records import restore_holds
 from shared.sealed.sealed_text import ignore_destroyed_key, is_case_destroyed
 from shared.service import Consumer, Service
 from shared.settings import load_settings
@@ -104,6 +105,7 @@ RECORDS = (
     *ROLES,
     *NAME_CHOICES,
     *projection.RECORDS,
+    *restore_holds.RECORDS,
     *titles.RECORDS,
 )
 
@@ -275,6 +277,7 @@ def _consumers(
         "membership.revoked": follow_names(
             waiting_work.follow_recipients(projection.on_membership_revoked)
         ),
+        "role-hold.lifted": projection.on_role_hold_lifted,
         "work.asked": waiting_work.on_work_asked,
         "case.opened": partial(registers.on_case_opened, vault=vault),
         "case.linked": partial(registers.on_case_linked, vault=vault),

@@ -432,6 +432,9 @@ _event(
     actor=_id(),
     reopened=_flag(),
 )
+# A manager has decided on somebody's roles on a case after a restore. Ended roles are revoked
+# first.
+_event("role-hold.lifted", "intake", ("redaction.facts",), hold=_id())
 # The relative's release limits this guest's.
 _event("advocate.admitted", "intake", ("storage.facts",), person=_id(), relative=_id())
 # A guest's address and link, sealed under the case's key, have a new version.

@@ -24,7 +24,11 @@ class HoldCode(StrEnum):
     REVIEW_RUNNING = "review-running"
     PUBLIC = "public"
     INFORMATION_REQUEST = "information-request"
-    """A request for information is open. No answer passes this hold."""
+    """A request for information is open."""
+
+
+FIRM_HOLDS = (HoldCode.INFORMATION_REQUEST, HoldCode.RESTORED)
+"""No answer lets a destruction pass these."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,6 +15,8 @@ class TokenHolder:
     token: str
     person: str
     case: str
+    has_run_out: bool = False
+    """Whether her last day has passed. More time ends the token, once intake has heard of it."""
 
 
 FindTokenHolder = Callable[[str], TokenHolder | None]

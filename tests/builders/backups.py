@@ -30,6 +30,7 @@ from tests.builders.project import PROJECT
 ACTOR = Actor("per-officer", "upload")
 READER = Actor("per-reader", "release-read")
 CASES = ("case-1", "case-2")
+_OF_ACCESS = frozenset({"person.access-changed", "account.changed"})
 CHILD = """
 import os, signal, sys
 from pathlib import Path
@@ -131,6 +132,21 @@ class Installation:
             }
         engine.dispose()
         return found
+
+    def lasting_rows(self, service: str) -> dict[str, list[tuple]]:
+        """The same, without what a restore changes to end sessions and to hold accounts."""
+        rows = self.rows(service)
+        del rows["restore_hold"]
+        rows.pop("person_access", None)
+        if service == "intake":
+            tables = metadata_of(service).tables
+            columns = enumerate(tables["person"].columns.keys())
+            kept = [place for place, name in columns if not name.endswith("revision")]
+            rows["person"] = [tuple(row[place] for place in kept) for row in rows["person"]]
+            rows["event_outbox"] = [
+                row for row in rows["event_outbox"] if _OF_ACCESS.isdisjoint(row)
+            ]
+        return rows
 
     def beside(self, folder: Path, extra: Mapping[str, str] | None = None) -> Installation:
         """A fresh place with this one's root key, sharing its live keyring."""

@@ -20,7 +20,7 @@ from shared.contracts.events import SERVICES
 from shared.settings import Settings
 from tests.builders.backups import Installation, killed
 from tests.builders.intake.publications import BLOG
-from tests.builders.restoring import confirm_holds
+from tests.builders.restoring import CONFIRM_ACCOUNTS, confirm_holds, forget_sessions
 from tests.builders.upgrade import releases as released
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.snapshot import find_losses, read_answer
@@ -85,6 +85,7 @@ def restore_afresh(first: Installation, name: str, request: pytest.FixtureReques
     )
     killed(target, "restore", backups, "holds", 1)
     run_command(target, "restore", backups)
+    run_command(target, *CONFIRM_ACCOUNTS)
     shutil.copy(first.folder / "keys" / "demo-sign-ins.json", target.folder / "keys")
     for received in ("mail", "panel-gateway"):  # they stand for the recipients, who lose nothing
         shutil.copytree(first.folder / received, target.folder / received)
@@ -143,6 +144,8 @@ def test_the_whole_story_comes_back_without_what_was_closed_since(first, tmp_pat
         issued = [open_case(story)]
 
     with serve(settings, restore_afresh(first, "second", request)):
+        forget_sessions(*story.players.values())
+        confirm_holds(story.players["administrator"], start="/people")
         assert (find_open(), story.public("reviews"), story.public("reviewers")) == ([], [], [])
         assert "paused" in whole.read_page(story, "family-one", "/library/")
         for key in ("manager", "panel"):
@@ -157,6 +160,8 @@ def test_the_whole_story_comes_back_without_what_was_closed_since(first, tmp_pat
 
     third = restore_afresh(first, "third", request)
     with serve(settings, third):
+        forget_sessions(*story.players.values())
+        confirm_holds(story.players["administrator"], start="/people")
         confirm_holds(manager, review["title"], whole.GUEST["name"], ", reviewer")
         wait_for("the recall", lambda: manager.api("GET", release)["state"] == "recalled")
         wait_for(
@@ -181,6 +186,8 @@ def test_a_backup_of_an_earlier_release_is_closed_too(commit, tmp_path, request)
         before = released.bundle_of(reviewer := people["reviewer"])
         released.lockgate(source, settings, "backup", "make", str(tmp_path / "backups"))
     with serve(settings, restore_afresh(Installation(settings.data_dir), "new", request)):
+        forget_sessions(*people.values())
+        confirm_holds(people["administrator"], start="/people")
         (own,) = reviewer.api("GET", RELEASES)
         assert reviewer.attempt("GET", f"{RELEASES}/{own['id']}/bundle").status_code == 403
         confirm_holds(people["manager"])

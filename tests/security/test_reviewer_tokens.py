@@ -14,7 +14,7 @@ from itertools import count
 import lxml.html
 import pytest
 
-from services.commands.backup.holds import end_reviewer_tokens
+from services.commands.backup.credentials import end_tokens
 from services.intake import inner_api
 from services.intake.people.access import DirectoryAccess
 from services.intake.people.handlers import directory, reviewer_tokens
@@ -385,7 +385,10 @@ def _pass_last_day_and_extend(reviewer: Reviewer) -> None:
     story.site.clock.forward(3)
     assert reviewer.try_downloads() == {(403, "release-closed")}
     assert reviewer.program.get(RELEASES).json == []
-    story.manager.call("PUT", expiry, json={"expires_at": story.instant(days=7)})
+    story.manager.open("PUT", expiry, json={"expires_at": story.instant(days=7)})
+    # No event is handled yet, so intake has not ended the token.
+    assert reviewer.try_downloads() == {(403, "release-closed")}
+    story.site.deliver_events()
 
 
 _ENDINGS: list[tuple[str, Callable[[Reviewer], object]]] = [
@@ -475,6 +478,8 @@ def test_it_runs_out_on_its_own_last_day(reviewer, monkeypatch):
 def test_a_restore_ends_it(reviewer):
     """The backup cannot know whether it was revoked later. The canary restores a real one."""
     desk = reviewer.story.site.parts.people
-    end_reviewer_tokens(desk.uow_factory, desk.clock.now())
+    with desk.uow_factory() as uow:
+        end_tokens(uow, desk.clock)
+        uow.commit()
     assert reviewer.program.get(RELEASES).status_code == 401
     assert "restored from a backup" in reviewer.browser.read_page(TOKENS_PAGE)

@@ -8,6 +8,8 @@ from services.hosting.composition import compose_site, read_panel, system_clock
 from services.hosting.embedded import alone, panel_receiver
 from services.intake.people.domain import OPERATOR, index_form
 from services.intake.people.handlers import directory
+from services.intake.people.handlers.account_changes.credentials import end_credentials
+from services.intake.people.handlers.reviewer_tokens import Ending
 from services.intake.people.ports import Desk
 from services.intake.people.records import Person
 from shared.domain.access.policy import Role
@@ -42,6 +44,7 @@ def invite_administrator(settings: Settings, name: str, email: str) -> str:
 def reset_link(settings: Settings, email: str) -> str:
     """A link that needs no second person, for somebody on a case where nobody can agree to one.
 
+    The account's credentials end at once, since nobody can deactivate the only administrator.
     It is logged and told like any other. On one machine Lockgate must not be running meanwhile.
     Raises Conflict ``already-running``, and as :func:`reset_secret`.
     """
@@ -55,8 +58,12 @@ def reset_secret(people: Desk, email: str) -> str:
         found = uow.find(Person, email_index=people.key.digest("email", index_form(email)))
         if not found:
             raise Invalid("person-missing", "Nobody signs in with this address. Look under People.")
+        person, vault, clock = found[0].id, people.vault, people.clock
+        end_credentials(
+            person, Ending.ACCOUNT_RESET, by=OPERATOR, uow=uow, vault=vault, clock=clock
+        )
         secret = directory.invite(
-            found[0].id,
+            person,
             uow=uow,
             key=people.key,
             clock=people.clock,

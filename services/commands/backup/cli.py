@@ -147,8 +147,10 @@ def restore(source: Path, backup: str, recovery: Path | None, passphrase_file: P
     """Put a backup in SOURCE into this installation, which must be empty.
 
     The root key and the keyring must be in place. After an interruption run it again. The recovery
-    key also opens backups of an earlier root key.
+    key also opens backups of an earlier root key. At the end it asks which administrators and
+    managers may sign in again, as ``lockgate confirm-accounts`` does.
     """
+    from services.commands.accounts.confirming import ask_about_accounts
     from services.commands.backup import command
     from shared.settings import load_settings
 
@@ -157,7 +159,9 @@ def restore(source: Path, backup: str, recovery: Path | None, passphrase_file: P
         load_settings(), source, backup, recovery=secret, warn=Warnings().warn
     )
     click.echo(f"{_line(manifest)}: restored, {done.again} events are sent again")
-    if not report_restore(done, keyless):
+    is_whole = report_restore(done, keyless)
+    ask_about_accounts(load_settings())
+    if not is_whole:
         raise SystemExit(1)
 
 

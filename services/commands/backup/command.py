@@ -11,7 +11,8 @@ from urllib.parse import urlsplit
 
 from sqlalchemy import Engine
 
-from services.commands.backup.holds import end_invitations, end_reviewer_tokens, place_holds
+from services.commands.backup.credentials import end_credentials
+from services.commands.backup.holds import place_holds
 from services.commands.backup.locks import RecoveryLock, RootLock
 from services.commands.backup.making import SECRET, STORAGE, Files, Making, Source
 from services.commands.backup.manifests import Manifest, damaged
@@ -312,8 +313,7 @@ def _close_access(settings: Settings, engines: dict[str, Engine], manifest: Mani
     clock, keyring = system_clock(), open_keyring(settings)
     units = {name: open_records(name, engine, clock) for name, engine in engines.items()}
     place_holds(units, manifest.made_at)
-    end_invitations(units["intake"], clock.now())
-    end_reviewer_tokens(units["intake"], clock.now())
+    end_credentials(units, clock)
     with units["intake"]() as uow:
         skip_issued(keyring, clock.now(), uow)
         uow.commit()

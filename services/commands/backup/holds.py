@@ -1,7 +1,6 @@
-"""Closes what a restored installation would otherwise give to people outside the partnership."""
+"""Closes what a restored installation would give back to people who may have lost it since."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from datetime import datetime
 
 from sqlalchemy import select
@@ -9,11 +8,8 @@ from sqlalchemy import select
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.national import PoolReviewer
 from services.intake.domain.publication import Publication
-from services.intake.people.domain import OPERATOR
 from services.intake.people.guest import Guest
-from services.intake.people.handlers import reviewer_tokens
-from services.intake.people.handlers.account_changes import links
-from services.intake.people.records import CaseMembership
+from services.intake.people.records import CaseMembership, Person
 from services.notification.domain.records import Delivery, DeliveryState, Pack, PackLink, PackState
 from services.storage.domain.records import Release, ReleaseState
 from shared.adapters.database.engines import reading
@@ -24,6 +20,13 @@ from shared.records.restore_holds import HoldKind, RestoreHold
 
 _Found = tuple[HoldKind, str, str]
 """The kind of a hold, its case, and what it is about."""
+_OF_A_RESTORE = tuple(kind for kind in HoldKind if kind is not HoldKind.LINK)
+_ENFORCED = {
+    "intake": set(HoldKind),
+    "redaction": {HoldKind.PERSON},
+    "storage": set(HoldKind) - {HoldKind.ACCOUNT},
+    "notification": set(HoldKind),
+}
 
 
 def place_holds(units: Mapping[str, SqlUnits], backup_at: datetime) -> None:
@@ -33,34 +36,23 @@ def place_holds(units: Mapping[str, SqlUnits], backup_at: datetime) -> None:
     """
     with units["intake"]() as uow:
         cases = {"", *(case for (case,) in uow.tally(Case, ("id",), state=CaseState.OPEN))}
-        since = min([backup_at, *(one.backup_at for one in uow.find(RestoreHold))])
+        undecided = uow.find(RestoreHold, what=_OF_A_RESTORE)
+        since = min([backup_at, *(hold.backup_at for hold in undecided)])
+        found = {(HoldKind.DESTRUCTION, case, case) for case in cases if case}
+    found |= {*_find_open(units), *_find_unsent(units)}
     holds = [
         RestoreHold(new_id("hold"), what, case, about, since)
-        for what, case, about in sorted({*_find_open(units), *_find_unsent(units)})
+        for what, case, about in sorted(found)
         if case in cases
     ]
-    for service in ("intake", "storage", "notification"):
+    for service, kinds in _ENFORCED.items():
         with units[service]() as uow:
-            for earlier in uow.find(RestoreHold):
+            for earlier in uow.find(RestoreHold, what=_OF_A_RESTORE):
                 uow.remove(RestoreHold, earlier.id)
             for hold in holds:
-                uow.add(hold)
+                if hold.what in kinds:
+                    uow.add(hold)
             uow.commit()
-
-
-def end_invitations(intake: SqlUnits, now: datetime) -> None:
-    """End the unused links that set a password: each may have been used or stopped since."""
-    with intake() as uow:
-        for link in links.living(now, uow):
-            uow.save(replace(link, used_at=now))
-        uow.commit()
-
-
-def end_reviewer_tokens(intake: SqlUnits, now: datetime) -> None:
-    """End every reviewer's token: each may have been revoked since the backup was made."""
-    with intake() as uow:
-        reviewer_tokens.end(reviewer_tokens.Ending.RESTORED, now, uow, None, by=OPERATOR)
-        uow.commit()
 
 
 def _find_open(units: Mapping[str, SqlUnits]) -> Iterator[_Found]:
@@ -72,9 +64,13 @@ def _find_open(units: Mapping[str, SqlUnits]) -> Iterator[_Found]:
             yield HoldKind.POOL_ENTRY, "", entry.id
         for guest in uow.find(Guest, revoked_at=None):
             yield HoldKind.PERSON, guest.case, guest.id
-        readers = (Role.REVIEWER.value, Role.FAMILY.value)
-        for member in uow.find(CaseMembership, role=readers, revoked_at=None):
-            yield HoldKind.PERSON, member.case, member.person
+        for member in uow.find(CaseMembership, revoked_at=None):
+            if member.role != Role.MANAGER:
+                yield HoldKind.PERSON, member.case, member.person
+        guests = {guest.id for guest in uow.find(Guest)}
+        for person in uow.find(Person, active=True):
+            if person.id not in guests:
+                yield HoldKind.ACCOUNT, "", person.id
     with units["storage"]() as uow:
         for release in uow.find(Release, state=ReleaseState.OPEN):
             yield HoldKind.PERSON, release.case, release.person

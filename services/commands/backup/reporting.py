@@ -23,7 +23,7 @@ class Warnings:
 
 def report_restore(done: Restored, keyless: int) -> bool:
     """Say what a person has to know after a restore, and return whether it was whole."""
-    click.echo("Public pages, links and releases stay closed until managers confirm them on Today.")
+    click.echo("Accounts, cases, public pages and links stay closed until they are confirmed.")
     for key in done.lost:
         click.echo(f"damaged in the backup and not restored: {key}", err=True)
     if keyless:

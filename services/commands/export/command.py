@@ -31,6 +31,7 @@ from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
 from shared.files.durable import advice
 from shared.files.mounts import is_unmounted
 from shared.ports.unit_of_work import UnitOfWork
+from shared.records.restore_holds import find_waiting_roles, is_account_held
 from shared.runtime.compose import open_database
 from shared.settings import Settings
 
@@ -120,11 +121,14 @@ def _check_person(person: str, case: str, uow: UnitOfWork, vault: StorageVault) 
     """The name of somebody who agreed; raises Refused if they could not agree today."""
     account = uow.get(Person, person)
     held = uow.find(CaseMembership, person=person, case=case, revoked_at=None)
-    subject = Subject(
-        person,
-        frozenset(map(Role, account.roles)),
-        memberships=frozenset(Membership(one.case, Role(one.role)) for one in held),
-    )
+    roles = frozenset(Membership(one.case, Role(one.role)) for one in held)
+    if is_account_held(person, uow) or find_waiting_roles(person, roles, uow):
+        raise Refused(
+            "export-person-unconfirmed",
+            "Somebody who agreed has not been confirmed since the restore. Have them confirmed, "
+            "or withdraw the proposal and agree again.",
+        )
+    subject = Subject(person, frozenset(map(Role, account.roles)), memberships=roles)
     action = Action.EXPORT_CASE if case else Action.EXPORT_ALL
     if not account.active or not allows(subject, action, Target(case=case)):
         raise Refused(

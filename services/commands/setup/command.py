@@ -14,6 +14,7 @@ from pathlib import Path
 
 import click
 
+from services.commands.accounts.confirming import ask_about_accounts
 from services.commands.setup import checks, installing, machine
 from services.commands.setup.answers import (
     _QUESTIONS,
@@ -68,6 +69,9 @@ def set_up_site(
             with _undoing_on_failure(files, starts=starts):
                 _install(variables, files, plan, starts=starts)
                 is_whole = plan is None or restore_data(site, settings, plan)
+                if plan:
+                    with machine.acting_as_site():
+                        ask_about_accounts(settings, asks=asks)
                 invitation = _start(settings, starts=starts)
     _say_what_is_left(site, is_running=starts and machine.has_systemd())
     click.echo("\n".join([*warnings, invitation]))

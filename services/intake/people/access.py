@@ -7,6 +7,7 @@ from shared.domain.access.access_tokens import AccessClaims
 from shared.domain.access.policy import Membership, Role
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.records.restore_holds import find_waiting_roles
 from shared.web.access.identity import Standing
 
 _NOBODY = Standing(revision=0, active=False, memberships=frozenset())
@@ -30,9 +31,12 @@ class DirectoryAccess:
                 CaseMembership, ("case", "role", "audience"), person=person, revoked_at=None
             )
             roles = frozenset(Membership(case, Role(role), to) for case, role, to in held)
-            recalled = access_sources.find_recalled_roles(person, roles, uow)
+            waiting = find_waiting_roles(person, roles, uow)
+            recalled = access_sources.find_recalled_roles(person, roles - waiting, uow)
             active = access_sources.is_active(found[0], uow)
-        return Standing(found[0].access_revision, active, roles - recalled, recalled)
+        return Standing(
+            found[0].access_revision, active, roles - recalled - waiting, recalled, waiting
+        )
 
 
 class DirectoryApiTokens:

@@ -51,6 +51,10 @@ class AgencyContact:
     saved_at: datetime
 
 
+ENDED_PASSWORD = "ended"  # noqa: S105 - no password fits it
+"""In place of a hash. Unlike an empty one, it keeps the rules that protect an account in use."""
+
+
 @dataclass(frozen=True, slots=True)
 class Person:
     """Someone who may sign in.
@@ -80,6 +84,11 @@ class Person:
     revision: int = 0
     sealed_under: str = "directory"
     """Whose key seals name and address: the directory's, or for a guest their case's."""
+
+    @property
+    def usable_hash(self) -> str:
+        """The hash to check a password against; empty if they need a link first."""
+        return "" if self.password_hash == ENDED_PASSWORD else self.password_hash
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,7 @@
 """What a restore closed and the signed-in person may decide on, in words."""
 
-from dataclasses import dataclass
+from collections import defaultdict
+from dataclasses import dataclass, replace
 
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.publication import Publication
@@ -8,19 +9,31 @@ from services.intake.front import actor
 from services.intake.handlers.desk import Desk
 from services.intake.people.guest import Guest
 from services.intake.people.handlers import directory
+from services.intake.people.handlers.account_changes import held_accounts
+from services.intake.people.records import CaseMembership
 from services.intake.people.relatives import Advocate
 from services.intake.review.handlers.national_review.pool import list_entries
+from services.intake.views.case_list import CaseList
 from shared.domain.access.policy import Action, Role, Target
+from shared.domain.calendar import add_working_days, local_date
+from shared.domain.ids import read_time
 from shared.ports.unit_of_work import UnitOfWork
-from shared.records.restore_holds import HoldKind, RestoreHold
+from shared.records.restore_holds import HELD_STAFF, HoldKind, RestoreHold, is_account_held
 from shared.web.access.guard import may
 
-_READERS = {
+_ROLES = {
     Role.FAMILY: "relative",
     Role.REVIEWER: "reviewer",
+    Role.REDACTION_OFFICER: "redaction officer",
+    Role.REDACTION_APPROVER: "second reader",
     Role.SIGNATORY: "partner",
     Role.PANEL: "Panel secretariat",
+    Role.AGENCY_OFFICER: "agency officer",
+    Role.AUDITOR: "auditor",
+    Role.MANAGER: "manager",
+    Role.ADMINISTRATOR: "administrator",
 }
+_DECIDED_WITH = {HoldKind.POOL_ENTRY: Action.NATIONAL_OPEN, HoldKind.ACCOUNT: Action.PEOPLE_MANAGE}
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,43 +44,121 @@ class ShownHold:
     name: str = ""
     role: str = ""
     is_guest: bool = False
+    is_ticked: bool = False
+    """Whether it is offered as a ticked box. Anything else needs an answer of its own."""
+    needs_administrator: bool = False
 
 
-def find_own_holds(uow: UnitOfWork) -> list[RestoreHold]:
-    """The holds of the cases that the person manages; for the secretariat, the pool's too."""
-    holds = [
-        one
-        for one in uow.find(RestoreHold)
-        if may(Action.CASE_MANAGE if one.case else Action.NATIONAL_OPEN, Target(case=one.case))
+@dataclass(frozen=True, slots=True)
+class HoldsForm:
+    """The holds that are saved with one press. ``page`` is empty if the person may not open it."""
+
+    title: str
+    page: str
+    action: str
+    rows: list[ShownHold]
+
+
+def find_own_holds(uow: UnitOfWork, desk: Desk) -> list[RestoreHold]:
+    """The holds on which the person may decide now."""
+    holds = uow.find(RestoreHold)
+    if not holds:
+        return []
+    gone = uow.tally(Case, ("id",), state=CaseState.DESTROYED)
+    holds = [hold for hold in holds if (hold.case,) not in gone]
+    overdue = _find_overdue_staff(holds, uow, desk) if may(Action.CASE_OPEN) else set()
+    return [
+        hold
+        for hold in holds
+        if hold in overdue
+        or may(_DECIDED_WITH.get(hold.what, Action.CASE_MANAGE), Target(case=hold.case))
     ]
-    gone = uow.tally(Case, ("id",), state=CaseState.DESTROYED) if holds else {}
-    return [one for one in holds if (one.case,) not in gone]
 
 
-def describe_own_holds(uow: UnitOfWork, desk: Desk) -> dict[str, list[ShownHold]]:
-    """The same by the reference of their case, which is empty for the pool."""
-    found: dict[str, list[ShownHold]] = {}
-    shown = [_describe(one, uow, desk) for one in find_own_holds(uow)]
-    for one in sorted(shown, key=lambda one: (list(HoldKind).index(one.hold.what), one.name)):
-        reference = uow.get(Case, one.hold.case).reference if one.hold.case else ""
-        found.setdefault(reference, []).append(one)
-    return found
+def load_own_holds(cases: CaseList) -> list[RestoreHold]:
+    """The same for Today. Only the lack of holds is cached: one becomes overdue with time alone."""
+    has_holds = cases.snapshot.load(RestoreHold, lambda: cases.uow.count(RestoreHold))
+    return find_own_holds(cases.uow, cases.desk) if has_holds else []
+
+
+def _find_overdue_staff(holds: list[RestoreHold], uow: UnitOfWork, desk: Desk) -> set[RestoreHold]:
+    """Staff who have waited for a working day, whom any manager may confirm, except herself."""
+    roles = [role.value for role in HELD_STAFF]
+    staff = uow.tally(CaseMembership, ("case", "person"), role=roles, revoked_at=None)
+    calendar, now = desk.calendar(uow), desk.clock.now()
+
+    def is_overdue(hold: RestoreHold) -> bool:
+        restored_at = read_time(hold.id)
+        day = local_date(restored_at)
+        due_on = add_working_days(day, 1 if calendar.is_working(day) else 2, calendar)
+        return now >= restored_at + (due_on - day)
+
+    return {
+        hold
+        for hold in holds
+        if (hold.case, hold.about) in staff and hold.about != actor() and is_overdue(hold)
+    }
+
+
+def list_own_forms(uow: UnitOfWork, desk: Desk) -> list[HoldsForm]:
+    """The same as forms: the accounts, the pool, and then the cases, newest first."""
+    groups = defaultdict[str, list[ShownHold]](list)
+    shown = [_describe(hold, uow, desk) for hold in find_own_holds(uow, desk)]
+    for row in sorted(shown, key=lambda row: (list(HoldKind).index(row.hold.what), row.name)):
+        groups[row.hold.case or row.hold.what].append(row)
+    forms = []
+    if rows := groups.pop(HoldKind.ACCOUNT, None):
+        forms.append(HoldsForm("Accounts", "/people", "/accounts/after-restore", rows))
+    if rows := groups.pop(HoldKind.POOL_ENTRY, None):
+        pool = "/reviewer-pool"
+        forms.append(HoldsForm("Pool of reviewers", pool, f"{pool}/after-restore", rows))
+    for case in uow.find(Case, id=list(groups), order_by="reference", descending=True):
+        page = f"/cases/{case.id}"
+        form = HoldsForm(case.reference, page, f"{page}/after-restore", groups[case.id])
+        if not may(Action.CASE_MANAGE, Target(case=case.id)):
+            form = replace(form, page="", action=f"{page}/staff/after-restore")
+        forms.append(form)
+    return forms
 
 
 def _describe(hold: RestoreHold, uow: UnitOfWork, desk: Desk) -> ShownHold:
-    if hold.what is HoldKind.PUBLICATION:
-        return ShownHold(hold, uow.get(Publication, hold.case).title)
-    if hold.what is HoldKind.POOL_ENTRY:
-        names = {one.id: one.name for one in list_entries(actor(), uow, desk)}
-        return ShownHold(hold, names[hold.about])
-    if hold.what is not HoldKind.PERSON:
-        return ShownHold(hold)
-    name = directory.names_of([hold.about], uow=uow, vault=desk.vault)[hold.about]
-    is_guest = uow.count(Guest, id=hold.about, revoked_at=None) > 0
-    roles = {
-        one.role for one in directory.members_of(hold.case, uow=uow) if one.person == hold.about
-    }
-    other = "agency officer" if is_guest else "no longer on the case"
-    role = next((words for role, words in _READERS.items() if role in roles), other)
-    is_advocate = is_guest and uow.count(Advocate, id=hold.about)
-    return ShownHold(hold, name, "advocate" if is_advocate else role, is_guest)
+    match hold.what:
+        case HoldKind.PUBLICATION:
+            return ShownHold(hold, uow.get(Publication, hold.case).title)
+        case HoldKind.POOL_ENTRY:
+            names = {entry.id: entry.name for entry in list_entries(actor(), uow, desk)}
+            return ShownHold(hold, names[hold.about])
+        case HoldKind.ACCOUNT:
+            return _describe_account(hold, uow, desk)
+        case HoldKind.PERSON | HoldKind.LINK:
+            return _describe_person(hold, uow, desk)
+    return ShownHold(hold)
+
+
+def _describe_account(hold: RestoreHold, uow: UnitOfWork, desk: Desk) -> ShownHold:
+    """Whoever restored has left any administrator or manager here on purpose, so none is ticked."""
+    person = directory.see_person(hold.about, uow=uow, vault=desk.vault)
+    is_leader = bool(held_accounts.find_leaders([person.id], uow))
+    roles = ", ".join(words for role, words in _ROLES.items() if role in person.roles)
+    return ShownHold(hold, person.called, roles or "no site-wide role", is_ticked=not is_leader)
+
+
+def _describe_person(hold: RestoreHold, uow: UnitOfWork, desk: Desk) -> ShownHold:
+    person, case = hold.about, hold.case
+    name = directory.name_of(person, uow=uow, vault=desk.vault)
+    is_guest = uow.count(Guest, id=person, revoked_at=None) > 0
+    held = uow.find(CaseMembership, case=case, person=person, revoked_at=None)
+    roles = {Role(member.role) for member in held} - {Role.MANAGER}
+    words = " and ".join(words for role, words in _ROLES.items() if role in roles)
+    if is_guest and uow.count(Advocate, id=person):
+        words = "advocate"
+    return ShownHold(
+        hold,
+        name,
+        words or ("agency officer" if is_guest else "no longer on the case"),
+        is_guest,
+        is_ticked=bool(roles) and roles <= HELD_STAFF,
+        needs_administrator=bool(roles)
+        and is_account_held(person, uow)
+        and not held_accounts.is_confirmed_by_case(person, case, uow),
+    )

@@ -44,14 +44,20 @@ from services.intake.review.handlers.start.register_differences import find_diff
 from services.intake.views.calls import Call, list_calls
 from services.intake.views.case_list import CaseList
 from services.intake.views.destructions import list_awaited_destructions
+from services.intake.views.restore_holds import load_own_holds
 from services.intake.views.review_tasks import list_steps
 from services.intake.views.slips import list_slips
 from shared.domain.access.policy import Action, Role, Target
 from shared.domain.calendar import local_date
 from shared.domain.copies.audience import name_audiences
+from shared.records.restore_holds import HoldKind
 from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.web.access.guard import may, subject
 
+_HELD_PEOPLE = {
+    HoldKind.PERSON: "Confirm the case's people after the restore",
+    HoldKind.LINK: "Check the links that a deactivated account made",
+}
 _AFTER_THE_REPORT = frozenset({"publication", "learning"})
 _OVERVIEWS = ("/drafts", "/publishing")
 """Pages of a review whose status repeats that of one of its steps."""
@@ -100,7 +106,7 @@ class CaseDuties:
 def list_duties(cases: CaseList) -> list[CaseDuties]:
     """Everything that waits for the signed-in person, most urgent first."""
     found = [*_list_own_cases(cases), *_list_recommendations(cases)]
-    found = _add_second_answers(found, cases)
+    found = _add_held_people(_add_second_answers(found, cases), cases)
     if may(Action.CASE_OPEN):
         found += cases.snapshot.load("unmanaged", lambda: list(_list_unmanaged(cases)))
     if may(Action.REQUEST_SEE, Target(agency=subject().agency)):
@@ -191,6 +197,23 @@ def _add_second_answers(found: list[CaseDuties], cases: CaseList) -> list[CaseDu
         else:
             rows.append(row)
     return rows
+
+
+def _add_held_people(found: list[CaseDuties], cases: CaseList) -> list[CaseDuties]:
+    """Put first the people who wait for this manager. On a case that goes on, that is urgent."""
+    holds = [hold for hold in load_own_holds(cases) if hold.what in _HELD_PEOPLE]
+    held = {hold.case: hold.what for hold in holds}
+    rows = {row.case.id: row for row in found if row.case and row.case.id in held}
+    added = []
+    for on_board in cases.load_rows(held) if held else ():
+        case = on_board.case
+        is_live = on_board.now is not None and not on_board.now.over
+        status = Status.URGENT if is_live else Status.TO_DO
+        duty = Duty(_HELD_PEOPLE[held[case.id]], f"/after-restore#{case.id}", status)
+        row = rows.get(case.id, CaseDuties(case, []))
+        others = [other for other in row.duties if other.status is not Status.WAITING]
+        added.append(replace(row, duties=[duty, *others]))
+    return [*(row for row in found if not row.case or row.case.id not in held), *added]
 
 
 def _describe_call(call: Call) -> Duty:

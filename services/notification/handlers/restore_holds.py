@@ -20,7 +20,8 @@ def on_hold_decided(event: Event, uow: UnitOfWork, *, clock: Clock) -> None:
     elif what == HoldKind.PACK_LINK:
         uow.remove(PackLink, about)
     elif not reopened:
-        for delivery in uow.find(Delivery, case=event.case, state=DeliveryState.WAITING):
+        scope = {"person": about} if what == HoldKind.ACCOUNT else {"case": event.case}
+        for delivery in uow.find(Delivery, state=DeliveryState.WAITING, **scope):
             ended = what == HoldKind.MAIL or delivery.person == about
             if ended and delivery.created_at <= event.occurred_at:
                 _withhold(delivery, uow, clock)

@@ -113,6 +113,8 @@ def _find_sendable(uow: UnitOfWork) -> list[Delivery]:
         if one.kind is DeliveryKind.NOTICE:  # it may carry the published review
             covering.append((HoldKind.PUBLICATION, one.case))
         leaves = one.kind is not DeliveryKind.PACK_ASSEMBLY
+        if one.case and (HoldKind.ACCOUNT, "", one.person) in holds:
+            return True
         return leaves and any((what, one.case, about) in holds for what, about in covering)
 
     waiting = uow.find(

@@ -17,7 +17,7 @@ from enum import StrEnum
 from services.storage.domain.records import CaseEnd
 from shared.domain.calendar import add_months, in_words
 from shared.domain.errors import Conflict, Invalid, Refused
-from shared.ports.case_holds import CaseHold, CaseStanding, HoldCode
+from shared.ports.case_holds import FIRM_HOLDS, CaseHold, CaseStanding, HoldCode
 
 MONTHS = 12
 RETENTION_OVER, OPENED_BY_MISTAKE = "retention-over", "opened-by-mistake"
@@ -175,7 +175,7 @@ def check_holds(reason: str, holds: Collection[CaseHold], answered: Collection[s
     ``holds-unanswered`` for one whose id is not among those ``answered``.
     """
     for hold in holds:
-        if hold.code is HoldCode.INFORMATION_REQUEST:
+        if hold.code in FIRM_HOLDS:
             raise Conflict("case-held", hold.words)
         # A review may stay public after its time. Then people need only know that it will go.
         if reason == RETENTION_OVER and hold.code is not HoldCode.PUBLIC:

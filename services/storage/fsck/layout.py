@@ -240,6 +240,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "schedule.prepared": ("intake.work",),
     "request.issued": ("notification.work",),
     "restore-hold.decided": ("storage.facts", "notification.facts"),
+    "role-hold.lifted": ("redaction.facts",),
     "review.published": ("storage.facts",),
     "review.submitted": ("notification.work",),
     "review.waiting": ("notification.work",),

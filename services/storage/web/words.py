@@ -55,6 +55,7 @@ KINDS = {
     "family-hold.lifted": "Hold on the family's documents lifted",
     "release.recalled": "Access removed",
     "reopened-after-restore": "Reopened after a restore",
+    "guest-link-checked": "Paused link checked",
     "ended-after-restore": "Ended after a restore",
     "release.expiry-changed": "Last day changed",
     "release.expired": "Access ended",

@@ -391,6 +391,8 @@ class Subject:
     """Roles that a recall has suspended; they are not among ``memberships``."""
     token: str = ""
     """For a reviewer's program: the id of its token. ``memberships`` has the token's one role."""
+    waiting: frozenset[Membership] = frozenset()
+    """Roles that nobody has confirmed since a restore; they are not among ``memberships``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -416,7 +418,12 @@ def _reaches(subject: Subject, role: Role, scope: Scope, target: Target) -> bool
     if scope is Scope.SUBMITTED:
         return role in subject.roles and target.submitted
     if scope is Scope.AGENCY:
-        return role in subject.roles and bool(subject.agency) and subject.agency == target.agency
+        is_relative = any(
+            held.role is Role.FAMILY and held.case == target.case
+            for held in subject.memberships | subject.recalled
+        )
+        is_own = bool(subject.agency) and subject.agency == target.agency
+        return role in subject.roles and is_own and not is_relative
     holds = role in subject.roles or any(held.role is role for held in subject.memberships)
     return holds and subject.person in target.people
 
@@ -446,7 +453,9 @@ def allows(subject: Subject, action: Action, target: Target = NOWHERE) -> bool:
         return False
     if action in OWN:
         return not target.people or subject.person in target.people
-    if action is Action.MESSAGE_SEND and any(one.case == target.case for one in subject.recalled):
+    if action is Action.MESSAGE_SEND and any(
+        one.case == target.case for one in subject.recalled | subject.waiting
+    ):
         return False  # the secretariat needs no role on the case to write
     held = subject.memberships if target.case else ()
     on_case = [one.role for one in held if one.case == target.case]

@@ -127,12 +127,20 @@ def require(action: Action, target: Target = NOWHERE) -> None:
     """Refuse unless who asks may do this; about one thing, as if the thing were missing.
 
     Somebody who is refused only because of a recall is told so: Refused ``release-closed``.
+    So is somebody whose role waits after a restore: Refused ``role-unconfirmed``.
     """
     if may(action, target):
         return
     if target == NOWHERE:
         raise Refused("not-allowed", "Your role does not allow this.")
     who = subject()
+    confirmed = replace(who, memberships=who.waiting, waiting=frozenset())
+    if who.waiting and allows(confirmed, action, target):
+        raise Refused(
+            "role-unconfirmed",
+            "Lockgate was restored from a backup. You can open this case again once its manager "
+            "has confirmed who works on it. Ask them to look at Today.",
+        )
     restored = replace(who, memberships=who.recalled, recalled=frozenset())
     if who.recalled and allows(restored, action, target):
         raise Refused(

@@ -29,6 +29,7 @@ class Standing:
     active: bool
     memberships: frozenset[Membership]
     recalled: frozenset[Membership] = frozenset()
+    waiting: frozenset[Membership] = frozenset()
 
 
 class AccessReader(Protocol):
@@ -78,7 +79,7 @@ class Identity:
     def all_roles(self) -> frozenset[Role]:
         """Roles held everywhere and roles held on some case, suspended ones too: for navigation."""
         who = self.subject
-        return who.roles | {held.role for held in who.memberships | who.recalled}
+        return who.roles | {held.role for held in who.memberships | who.recalled | who.waiting}
 
     @property
     def landing(self) -> str:
@@ -148,9 +149,10 @@ class Door:
             person=claims.subject,
             roles=_roles(claims),
             agency=claims.agency,
-            memberships=standing.memberships if standing else frozenset(),
+            memberships=_list_working_roles(standing) if standing else frozenset(),
             bound_to=claims.scopes[0] if guest else "",
             recalled=standing.recalled if standing else frozenset(),
+            waiting=standing.waiting if standing else frozenset(),
         )
         return Identity(subject, session=claims.session, by_cookie=by_cookie)
 
@@ -161,6 +163,8 @@ class Door:
         if holder is None:
             return Denied.REVIEWER_TOKEN
         role = Membership(holder.case, Role.REVIEWER, AudienceKind.REVIEWER.value)
+        if holder.has_run_out:
+            return Identity(Subject(holder.person, recalled=frozenset({role}), token=holder.token))
         return Identity(Subject(holder.person, memberships=frozenset({role}), token=holder.token))
 
     def _system(self, claims: AccessClaims) -> Identity | Denied:
@@ -169,6 +173,13 @@ class Door:
             return Denied.INVALID
         subject = Subject(person=claims.subject, roles=_roles(claims), agency=claims.agency)
         return Identity(subject, scopes=frozenset(claims.scopes))
+
+
+def _list_working_roles(standing: Standing) -> frozenset[Membership]:
+    """A relative's professional role on the same case, from an earlier release, does not work."""
+    held = standing.memberships
+    related = {role.case for role in held | standing.recalled if role.role is Role.FAMILY}
+    return frozenset(role for role in held if role.role is Role.FAMILY or role.case not in related)
 
 
 def _roles(claims: AccessClaims) -> frozenset[Role]:

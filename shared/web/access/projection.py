@@ -13,6 +13,7 @@ from shared.domain.access.policy import Membership, Role
 from shared.domain.errors import Invalid
 from shared.ports.records import Record
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.records.restore_holds import RestoreHold, find_waiting_roles
 from shared.service import Consumer
 from shared.web.access.identity import Standing
 
@@ -58,11 +59,13 @@ class ProjectedAccess:
         with self._uow_factory() as uow:
             known = uow.find(PersonAccess, person=person)
             facts = uow.find(MembershipFact, person=person, revoked=False)
+            roles = frozenset(map(_membership, facts))
+            waiting = find_waiting_roles(person, roles, uow)
         if not known and not facts:
             return None
         revision = known[0].access_revision if known else 0
         active = known[0].active if known else True
-        return Standing(revision, active, frozenset(map(_membership, facts)))
+        return Standing(revision, active, roles - waiting, waiting=waiting)
 
 
 def _membership(fact: MembershipFact) -> Membership:
@@ -71,7 +74,12 @@ def _membership(fact: MembershipFact) -> Membership:
 
 def on_person_access_changed(event: Event, uow: UnitOfWork) -> None:
     """Keep the newest revision; an older one changes nothing."""
-    heard = PersonAccess(event.body["person"], event.body["revision"], event.body["active"])
+    body = event.body
+    keep_newest(PersonAccess(body["person"], body["revision"], body["active"]), uow)
+
+
+def keep_newest(heard: PersonAccess, uow: UnitOfWork) -> None:
+    """Keep this standing, unless one with as new a revision is known."""
     known = uow.find(PersonAccess, person=heard.person)
     if not known:
         uow.add(heard)
@@ -114,6 +122,11 @@ def on_membership_revoked(event: Event, uow: UnitOfWork) -> None:
     uow.add(
         MembershipFact(body["membership"], event.case, body["person"], "", "", "", revoked=True)
     )
+
+
+def on_role_hold_lifted(event: Event, uow: UnitOfWork) -> None:
+    """``role-hold.lifted``: for a service that holds nothing but roles after a restore."""
+    uow.remove(RestoreHold, event.body["hold"])
 
 
 def consumers() -> Mapping[str, Consumer]:

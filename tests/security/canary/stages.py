@@ -9,12 +9,14 @@ import pytest
 
 from shared.adapters.clock_system import SystemClock
 from shared.domain.access.policy import Action
+from shared.records.restore_holds import HoldKind, RestoreHold
 from shared.web.access.guard import mark_of
 from tests.builders.backups import Installation
 from tests.security.canary import table
 from tests.security.canary.forms import Form
 from tests.security.canary.programs import OPEN_TO_A_TOKEN, RELEASES, Program, make_token
-from tests.security.canary.site import Browser, Route, open_site
+from tests.security.canary.restoring import confirm_section
+from tests.security.canary.site import Browser, Route, Site, open_site
 from tests.security.canary.story import ACCOUNTS, PASTED, Story
 from tests.security.canary.sweep import Sightings, Sweep
 from tests.security.canary.table import find_readers
@@ -30,8 +32,16 @@ _PASTED_BY = {
     "national-manager": ("second register Child A", "second words taken out", PASTED[2]),
 }
 _STILL_PUBLISHED = ("recall", "expire")
-_HOLDS = "/after-restore"
 _COPIES = ("/library/bundles/", "/library/api/v1/releases/")  # nobody approves a new one
+
+
+def _let_accounts_in(site: Site) -> None:
+    """Confirm every account, so that only the holds on a case keep its people out."""
+    site.clock.forward(30)  # the backup knows the last code of each as used
+    with site.parts.people.uow_factory() as uow:
+        for hold in uow.find(RestoreHold, what=HoldKind.ACCOUNT):
+            uow.remove(RestoreHold, hold.id)
+        uow.commit()
 
 
 class Canary:
@@ -219,14 +229,13 @@ class Canary:
         with open_site(folder, site.clock) as restored:
             restored.run_timers()
             people = {name: one.copy(restored) for name, one in self._backed_up.items()}
+            _let_accounts_in(restored)
+            for name in {"manager", *readers} & ACCOUNTS.keys():
+                people[name].sign_in()
             self.sweep.read_routes((people[one] for one in readers), [self.story.second.id])
             self.sweep.read_folder(folder)
             self._judge("restored", "case *")
-            people["manager"].renew_access()
-            holds = re.findall(r'name="(hold-\w+)"', people["manager"].get(_HOLDS).text)
-            reopen = dict.fromkeys(holds, "reopen")
-            page = f"/cases/{self.story.first.id}{_HOLDS}"
-            people["manager"].send("POST", page, page=_HOLDS, form=reopen)
+            confirm_section(people["manager"], f"/cases/{self.story.first.id}")
             for name in {"reviewer", "father-b"}.intersection(readers):
                 people[name].renew_access()
                 bundle = self.sweep.read_address(

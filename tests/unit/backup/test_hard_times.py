@@ -120,7 +120,7 @@ def test_an_altered_backup_is_not_restored(full: Installation, tmp_path: Path, p
     assert unfinished.value.code == "restore-unfinished"
     file.write_bytes(whole)
     command.restore(target.settings, place)
-    assert target.rows("storage") == full.rows("storage")
+    assert target.lasting_rows("storage") == full.lasting_rows("storage")
 
 
 def spoil(place: Path, name: str) -> None:
@@ -140,7 +140,7 @@ def test_a_damaged_object_stops_no_restore(full: Installation, tmp_path: Path, p
     assert done.exit_code == 1
     assert f"damaged in the backup and not restored: {lost}" in done.output
     check_ready(target.folder)
-    assert target.rows("storage") == full.rows("storage")
+    assert target.lasting_rows("storage") == full.lasting_rows("storage")
     there = {info.key for info in open_blobs(target.settings).keys()}  # noqa: SIM118 - not a dict
     assert there == manifest.blobs.keys() - {lost}
 
@@ -360,7 +360,7 @@ def test_killed_while_restoring(
         check_ready(target.folder)
     command.restore(target.settings, place)
     check_ready(target.folder)
-    assert target.rows("storage") == full.rows("storage")
+    assert target.lasting_rows("storage") == full.lasting_rows("storage")
     assert all(target.reads(case, number) for case in CASES for number in range(3))
     assert target.run("log", "verify").exit_code == 0
 

@@ -5,7 +5,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.commands.backup.holds import end_invitations, place_holds
+from services.commands.backup.credentials import end_credentials
+from services.commands.backup.holds import place_holds
 from services.commands.backup.references import skip_references
 from services.hosting.composition import RECORDS
 from services.intake.domain.cases import Case
@@ -32,7 +33,7 @@ def restore(make_database):
     """Places the holds on an intake, and answers their ids by kind and by what they are about."""
 
     def place(site, **units) -> dict[str, str]:
-        for name in {"storage", "notification"} - units.keys():
+        for name in {"redaction", "storage", "notification"} - units.keys():
             units[name] = make_database(name, RECORDS[name])
         place_holds({"intake": site.units, **units}, site.clock.now())
         return {key: one.id for one in site.find(RestoreHold) for key in (one.what, one.about)}
@@ -108,7 +109,7 @@ def test_an_unused_invitation_ends(at):
     sent = {"name": "Ann Okoye", "email": "ann@example.org", "role": "reviewer"}
     made = at.manager.api("POST", f"/cases/{at.case}/invitations", json=sent)
     assert at.find(Invitation, used_at=None), made.text
-    end_invitations(at.units, at.clock.now())
+    end_credentials({"intake": at.units}, at.clock)
     assert not at.find(Invitation, used_at=None)
 
 

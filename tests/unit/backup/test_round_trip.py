@@ -21,9 +21,9 @@ pytestmark = pytest.mark.slow
 
 
 def same(one: Installation, other: Installation) -> None:
-    """Every row is the same, every object opens, the account is whole and the log verifies."""
+    """Every row but those of access is the same, every object opens, the account is whole and the log verifies."""
     for service in SERVICES:
-        before, after = one.rows(service), other.rows(service)
+        before, after = one.lasting_rows(service), other.lasting_rows(service)
         for table, rows in before.items():
             assert after[table] == rows, f"{service}.{table}"
     assert all(other.reads(case, number) for case in CASES for number in range(3))

@@ -101,7 +101,7 @@ def test_a_role_that_was_given_by_mistake_bars_nothing_once_it_is_removed(manage
 
 
 def test_a_pair_from_an_earlier_release_is_found_while_both_roles_are_held(manager):
-    """Neither role is taken away."""
+    """Neither role is taken away, but the professional's does not work."""
     site = manager.site
     grant(manager, Role.FAMILY)
     earlier = CaseMembership(
@@ -111,6 +111,7 @@ def test_a_pair_from_an_earlier_release_is_found_while_both_roles_are_held(manag
         uow.add(earlier)
         (conflict,) = find_role_conflicts([manager.case], uow, site.vault)
     assert (conflict.name, set(conflict.roles)) == (f"Name of {LA}", set(list_roles(manager)))
+    assert site.browser(LA).get(f"/cases/{manager.case}").status_code == 404
     for page in (manager.reads(), manager.reads("people"), manager.browser.get("/today").text):
         assert "two roles that do not go together" in page
 

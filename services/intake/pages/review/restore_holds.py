@@ -6,18 +6,18 @@ from flask.typing import ResponseReturnValue
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
 from services.intake.review.handlers.restore_decisions import decide_holds
-from services.intake.views.restore_holds import describe_own_holds
+from services.intake.views.restore_holds import find_own_holds, list_own_forms
 from shared.domain.access.policy import Action
 from shared.domain.errors import Conflict
 from shared.domain.ids import is_id
+from shared.records.restore_holds import HoldKind
 from shared.web.access.guard import guarded
-from shared.web.pages.forms import Form
 
 _PAGE = "/after-restore"
 
 
 def add(pages: Blueprint, front: Front) -> None:
-    """One page, with a form for each case and one for the pool of reviewers."""
+    """One page, with a form for each case, one for the accounts and one for the pool."""
 
     @pages.get(_PAGE)
     @guarded(Action.OWN_ACCOUNT)
@@ -29,6 +29,16 @@ def add(pages: Blueprint, front: Front) -> None:
     def decide_case_holds(case: str) -> ResponseReturnValue:
         return _decide(case, front)
 
+    @pages.post(f"/cases/<case>/staff{_PAGE}")
+    @guarded(Action.CASE_OPEN, target=front.of_case)
+    def decide_overdue_staff(case: str) -> ResponseReturnValue:
+        return _decide(case, front)
+
+    @pages.post(f"/accounts{_PAGE}")
+    @guarded(Action.PEOPLE_MANAGE)
+    def decide_account_holds() -> ResponseReturnValue:
+        return _decide("", front)
+
     @pages.post(f"/reviewer-pool{_PAGE}")
     @guarded(Action.NATIONAL_OPEN)
     def decide_pool_holds() -> ResponseReturnValue:
@@ -36,16 +46,18 @@ def add(pages: Blueprint, front: Front) -> None:
 
 
 def _decide(case: str, front: Front) -> ResponseReturnValue:
+    # A hidden "end" stands before each box of a person, because an unticked box sends nothing.
     reopen = {
-        hold: answer == "reopen"
-        for hold, answer in request.form.items()
-        if is_id(hold) and answer in {"reopen", "end"}
+        hold: "reopen" in answers
+        for hold, answers in request.form.lists()
+        if is_id(hold) and not {"reopen", "end"}.isdisjoint(answers)
     }
     if not reopen:
         return _render(front, "Choose at least one answer before you save"), 422
     try:
         with front.units() as uow:
-            decide_holds(reopen, Recording(case, actor(), uow, front.desk))
+            allowed = find_own_holds(uow, front.desk)
+            decide_holds(reopen, allowed, Recording(case, actor(), uow, front.desk))
             uow.commit()
     except Conflict as error:
         return _render(front, error.message), 409
@@ -55,12 +67,15 @@ def _decide(case: str, front: Front) -> ResponseReturnValue:
 
 def _render(front: Front, error: str = "") -> str:
     with front.units() as uow:
-        groups = describe_own_holds(uow, front.desk)
+        forms = list_own_forms(uow, front.desk)
+    restored = [
+        row.hold for form in forms for row in form.rows if row.hold.what is not HoldKind.LINK
+    ]
     return render_template(
         "review/restore_holds.html",
-        groups=groups,
-        since=min((one.hold.backup_at for rows in groups.values() for one in rows), default=None),
-        form=Form(typed=request.form.to_dict()),
+        forms=forms,
+        since=min((hold.backup_at for hold in restored), default=None),
+        typed={hold: answers[-1] for hold, answers in request.form.lists()},
         errors={"": error} if error else {},
         back="/today",
     )

@@ -40,7 +40,7 @@ def find_recalled_roles(
 
 def compute_link_access(guest: Guest, uow: UnitOfWork) -> Access:
     """Whether a guest's link, codes and sessions work, and until when."""
-    paused = is_person_held(guest.case, guest.id, uow)
+    paused = uow.count(RestoreHold, about=guest.id) > 0
     own = Access(open=guest.revoked_at is None and not paused, until=guest.expires_at)
     access = derived_access.limit_to_source(own, Access(open=not is_destroyed(guest.case, uow)))
     for advocate in uow.find(Advocate, id=guest.id):

@@ -7,11 +7,12 @@ from datetime import UTC, datetime
 
 from services.intake.domain.register_people import check_family_label
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
+from services.intake.handlers.restore_holds import lift_account_hold
 from services.intake.log_entries import log_made_again
 from services.intake.people import domain
 from services.intake.people.guest import Guest
 from services.intake.people.handlers import api_tokens, guests, reviewer_tokens, team_leavers
-from services.intake.people.handlers.account_changes import agreements, changes, links
+from services.intake.people.handlers.account_changes import agreements, changes, credentials, links
 from services.intake.people.handlers.reviewer_tokens import Ending
 from services.intake.people.handlers.signing_in import sessions, throttle
 from services.intake.people.handlers.signing_in.sign_in import DIRECTORY
@@ -51,6 +52,7 @@ class PersonView:
     active: bool
     invited: bool
     enrolled: bool
+    needs_link: bool = False
 
     @property
     def called(self) -> str:
@@ -233,7 +235,7 @@ def change_roles(
 def _require_other_administrator(leaving: str, uow: UnitOfWork) -> None:
     for other in uow.find(Person, active=True):
         # Somebody who is only invited does not count: the link ends with its maker's role.
-        if other.id != leaving and Role.ADMINISTRATOR in other.roles and other.password_hash:
+        if other.id != leaving and Role.ADMINISTRATOR in other.roles and other.usable_hash:
             uow.save(other)  # Of two administrators who leave at once, one is told to try again.
             return
     raise Conflict(
@@ -247,18 +249,21 @@ def set_active(
 ) -> None:
     """Shut a person out at their next request, or let them in again.
 
-    Shutting out ends for good their sessions, links to their account, and the links and API tokens
-    that they made. Letting in is told to them, their cases' managers and their agency. Raises
-    Conflict ``own-account`` for shutting out oneself.
+    Either change ends for good their credentials and what they made, so letting in needs a new
+    link. It is told to them, their cases' managers and their agency. Raises Conflict
+    ``own-account`` for shutting out oneself.
     """
     if person_id == by:
         raise Conflict("own-account", "You cannot deactivate your own account.")
     person = _account(person_id, uow)
-    changed = sessions.bump(replace(person, active=active), uow)
-    if not active:
-        sessions.end_all(person_id, uow=uow, clock=clock)
-        reviewer_tokens.end(Ending.DEACTIVATED, clock.now(), uow, vault, by=by, person=person_id)
-        changed = uow.get(Person, person_id)
+    sessions.bump(replace(person, active=active), uow)
+    # Letting in ends them too, because earlier releases kept those of a deactivated account.
+    if not (active and person.active):
+        credentials.end_credentials(
+            person_id, Ending.DEACTIVATED, by=by, uow=uow, vault=vault, clock=clock
+        )
+        lift_account_hold(person_id, reopened=False, by=by, uow=uow, vault=vault)
+    changed = uow.get(Person, person_id)
     if active != person.active:
         now = clock.now()
         links.stop(now, uow, vault, by=by, person=person_id)
@@ -266,7 +271,9 @@ def set_active(
         changes.keep(
             Change.LET_IN if active else Change.SHUT_OUT, person_id, by=by, now=now, uow=uow
         )
-        if active:
+        if not active:
+            credentials.pause_guest_links(person_id, uow=uow, clock=clock)
+        else:
             changes.tell("own-let-in", person_id, [person_id], uow)
             changes.tell("member-let-in", person_id, changes.managers_of(person, now, uow), uow)
             _tell_agency(changed, by, now, uow)
@@ -350,6 +357,7 @@ def _views(people: Sequence[Person], vault: Vault) -> list[PersonView]:
             active=person.active,
             invited=not person.password_hash,
             enrolled=person.totp_on,
+            needs_link=not person.usable_hash,
         )
         for person in people
     ]

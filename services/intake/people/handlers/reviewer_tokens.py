@@ -10,6 +10,7 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Any
 
+from services.intake.domain.documents.accepted import ReleaseNote
 from services.intake.log_entries import log_made_again
 from services.intake.people import domain
 from services.intake.people.handlers import access_sources
@@ -101,7 +102,7 @@ def find_holder(desk: Desk, untrusted_secret: str) -> TokenHolder | None:
             return None
         if token.used_at is None or now - token.used_at >= _USE_NOTED_EVERY:
             uow.save(replace(token, used_at=now))
-        return TokenHolder(token=token.id, person=token.person, case=token.case)
+        return TokenHolder(token.id, token.person, token.case, _has_run_out(token, now, uow))
 
     return commit_with_retry(look_up, uow)
 
@@ -148,8 +149,17 @@ def _is_open(role: CaseMembership, uow: UnitOfWork) -> bool:
         return False
     if access_sources.is_destroyed(role.case, uow):
         return False
+    family = Role.FAMILY.value
+    if uow.count(CaseMembership, case=role.case, person=role.person, role=family, revoked_at=None):
+        return False
     held = frozenset({Membership(role.case, Role.REVIEWER, role.audience)})
     return not access_sources.find_recalled_roles(role.person, held, uow)
+
+
+def _has_run_out(token: ReviewerToken, now: datetime, uow: UnitOfWork) -> bool:
+    audience = AudienceKind.REVIEWER.value
+    notes = uow.find(ReleaseNote, case=token.case, person=token.person, audience=audience)
+    return bool(notes) and all(note.expires_at <= now for note in notes)
 
 
 def _digest(secret: str, key: DirectoryKey) -> str:

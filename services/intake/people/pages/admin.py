@@ -22,6 +22,7 @@ from shared.domain.errors import Conflict, Invalid, LockgateError
 from shared.domain.ids import new_id
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
+from shared.records.restore_holds import HoldKind, find_held
 from shared.web.access.guard import TargetOf, guarded, identity
 from shared.web.pages.forms import Form, read_form
 
@@ -69,8 +70,10 @@ def _add_people(pages: Blueprint, desk: Desk) -> None:
         with desk.uow_factory() as uow:
             people = directory.see_people(uow=uow, vault=desk.vault)
             names = {agency.id: agency.name for agency in directory.agencies(uow=uow)}
+            is_restored = bool(find_held(HoldKind.ACCOUNT, uow))
         return render_template(
             "people/people.html",
+            is_restored=is_restored,
             people=people,
             agency_names=names,
             role_names=dict(ROLES),
@@ -200,7 +203,8 @@ def _add_person(pages: Blueprint, desk: Desk) -> None:
                 person, active=active, uow=uow, vault=desk.vault, clock=desk.clock, by=_me()
             )
             uow.commit()
-        flash("The account is reactivated." if active else "The account is deactivated.", "success")
+        reactivated = "The account is reactivated. Make a new link, so that they can sign in."
+        flash(reactivated if active else "The account is deactivated.", "success")
         return _back(f"/people/{person}")
 
     @pages.post("/people/<person>/sessions/end")

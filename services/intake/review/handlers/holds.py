@@ -34,7 +34,7 @@ from shared.domain.document_names import REQUEST_ANSWER
 from shared.domain.errors import Conflict
 from shared.ports.case_holds import CaseHold, HoldCode
 from shared.ports.unit_of_work import UnitOfWork
-from shared.records.restore_holds import HoldKind, find_held
+from shared.records.restore_holds import HoldKind, find_held, is_destruction_held
 
 PROCEEDINGS, CONCLUDED = "proceedings", "concluded"
 FAMILY, PUBLICATION, BOTH, NOTHING = "family", "publication", "both", "nothing"
@@ -51,6 +51,11 @@ IDENTIFIES = "somebody-can-be-identified"
 
 _RESTORED = (
     "Lockgate was restored from a backup, so publication is paused. The manager checks what can "
+    "reopen, from Today."
+)
+_HOLDS_UNCONFIRMED = (
+    "Lockgate was restored from a backup, and may have forgotten a legal hold. Nothing can be "
+    "destroyed until the manager has answered everything for this case under Check what can "
     "reopen, from Today."
 )
 _UNCONFIRMED = (
@@ -104,6 +109,8 @@ def list_holds(
             holds = _hold_until_concluded(case, uow, desk) + _hold_by_review(case, uow)
             if _has_open_request(case, uow, desk):
                 holds.append(_make_hold(HoldCode.INFORMATION_REQUEST, _REQUEST_OPEN))
+            if is_destruction_held(case, uow):
+                holds.append(_make_hold(HoldCode.RESTORED, _HOLDS_UNCONFIRMED))
             return holds
 
 

@@ -71,8 +71,9 @@ EMAILS = {
     ),
     "own-let-in": Words(
         "Your account was reactivated",
-        "An administrator has reactivated your account. If you have left, or did not know that it "
-        "was deactivated, tell the partnership's manager.",
+        "An administrator has reactivated your account, and will give you a link to choose a new "
+        "password. If you have left, or did not know that it was deactivated, tell the "
+        "partnership's manager.",
         _CHANGES,
     ),
     "link-waits": Words(
@@ -145,6 +146,13 @@ EMAILS = {
         "One of your agency's API tokens has stopped working",
         "One of your agency's API tokens has stopped working, because the person who made it has "
         "left or their account was reset. If a system still needs it, make a new one.",
+        "/api-tokens",
+    ),
+    "agency-tokens-restored": Words(
+        "Your agency's API tokens have stopped working",
+        "Lockgate was restored from a backup, which has ended all of your agency's API tokens. If "
+        "a system needs one, make a new one. You can sign in once the administrator has confirmed "
+        "your account. Then check that your latest uploads are still there.",
         "/api-tokens",
     ),
     "reviewer-token-made": Words(

@@ -24,6 +24,7 @@ from shared.contracts.envelope import Event
 from shared.domain.errors import Unavailable
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import WRONG_CHILD, Actor, LogEntry
+from shared.records.restore_holds import is_destruction_held
 
 
 def on_deletion_agreed(event: Event, uow: UnitOfWork, log: Log) -> None:
@@ -37,7 +38,8 @@ def on_deletion_agreed(event: Event, uow: UnitOfWork, log: Log) -> None:
         raise Unavailable("document-not-withdrawn", "Its withdrawal has not been heard of.")
     if uow.count(LogLeaf, entry=f"deleted:{document}"):
         return
-    if uow.get(CaseKey, event.case).held or has_open_request(event.case, uow):
+    is_held = uow.get(CaseKey, event.case).held or is_destruction_held(event.case, uow)
+    if is_held or has_open_request(event.case, uow):
         kind, entry = "deletion.stopped", f"deletion-stopped:{event.id}"
     else:
         kind, entry = "document.deleted", f"deleted:{document}"

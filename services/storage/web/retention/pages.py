@@ -31,7 +31,7 @@ from services.storage.web.retention.forms import (
 )
 from shared.domain.access.policy import Action, Target
 from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
-from shared.ports.case_holds import HoldCode
+from shared.ports.case_holds import FIRM_HOLDS
 from shared.web.access.guard import guarded, identity, may
 from shared.web.downloads import download
 from shared.web.pages.forms import read_form
@@ -217,7 +217,7 @@ def _describe_standing(desk: RetentionDesk, view: CaseView) -> dict[str, Any]:
     except Unavailable:
         return {"is_unchecked": True}
     impossible_end = describe_impossible_end(view.ended, standing)
-    has_open_request = standing.has_hold(HoldCode.INFORMATION_REQUEST)
+    has_firm_hold = standing.has_hold(*FIRM_HOLDS)
     return {
         "holds": {
             "case": list_holds(standing, sources=False),
@@ -225,8 +225,8 @@ def _describe_standing(desk: RetentionDesk, view: CaseView) -> dict[str, Any]:
         },
         "impossible_end": impossible_end,
         "goes_on": standing.goes_on,
-        "has_open_request": has_open_request,
-        "may_propose": not (view.hold or has_open_request or impossible_end),
+        "has_firm_hold": has_firm_hold,
+        "may_propose": not (view.hold or has_firm_hold or impossible_end),
         "obstacles": {
             waiting.proposal: desk.find_obstacle(waiting, standing)
             for waiting in (view.proposed, view.sources_proposed)

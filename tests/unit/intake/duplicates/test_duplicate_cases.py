@@ -224,7 +224,7 @@ def test_reopening_follows_a_referral_through_a_second_duplicate(site, reopened,
 
 @pytest.mark.parametrize("belongs", ["yes", "no"])
 def test_a_child_and_dates_stay_until_the_other_manager_answers(site, make_database, belongs):
-    """If they do not belong, the case's own date counts again and it has still to notify."""
+    """Until they are said to belong, the case has still to notify; if not, by its own date."""
     second = take_on(site, child_name="Sam Reed")
     site.clock.move(days=2)
     second.notifies()
@@ -235,7 +235,9 @@ def test_a_child_and_dates_stay_until_the_other_manager_answers(site, make_datab
     reopen(second)
 
     assert handed["due_on"] < own["due_on"]
-    assert (first.clocks()["C1"], list_children(first)) == (handed, ["Tilly Doyle"])
+    unanswered = first.clocks()["C1"]
+    assert (unanswered["due_on"], list_children(first)) == (handed["due_on"], ["Tilly Doyle"])
+    assert handed["state"] == "stopped" != unanswered["state"]
     assert "may be a duplicate" not in second.reads()
     assert told(site, "duplicate-reopened") == [{Role.MANAGER}]
     question = f"/cases/{first.case}/handed-over"

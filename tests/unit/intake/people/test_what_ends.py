@@ -5,6 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from services.commands.accounts.add_administrator import reset_secret
 from services.intake.people.hashing import Passwords
 from services.intake.people.records import Person
 from shared.web.access import projection
@@ -116,8 +117,32 @@ def test_a_key_that_was_shown_and_not_confirmed_ends_with_the_sessions(site):
     """Whoever saw it does not share the person's codes later."""
     use(site, new_link(site, "redactor"))
     seen = half_in(site, "redactor", NEW_PASSWORD).app_key()
-    out_and_in(site, "redactor")
+    signed_in(site, "admin").post(f"/people/{site.ids['redactor']}/sessions/end")
     assert half_in(site, "redactor", NEW_PASSWORD).app_key() != seen
+
+
+@pytest.mark.parametrize("deactivated_by", ["this release", "an earlier release"])
+def test_a_reactivated_account_needs_a_new_link(site, deactivated_by):
+    """Its password, app and recovery codes stay dead."""
+    if deactivated_by == "this release":
+        set_active(site, "officer", "no")
+    else:
+        with site.desk.uow_factory() as uow:
+            uow.save(replace(uow.get(Person, site.ids["officer"]), active=False))
+            uow.commit()
+    set_active(site, "officer", "yes")
+    assert site.browser().sign_in("officer").status_code == 403
+    assert use(site, new_link(site, "officer")) == 303
+    assert half_in(site, "officer", NEW_PASSWORD).app_key()
+
+
+def test_the_operators_link_shuts_out_at_once(site):
+    """Nobody can deactivate the only administrator."""
+    intruder = signed_in(site, "admin")
+    secret = reset_secret(site.desk, "admin@example.org")
+    assert intruder.get("/people").status_code == 303
+    assert site.browser().sign_in("admin").status_code == 403
+    assert use(site, f"/invitations/{secret}") == 303
 
 
 # --- links ------------------------------------------------------------------------------------

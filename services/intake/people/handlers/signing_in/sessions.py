@@ -20,6 +20,7 @@ from shared.domain.errors import Invalid, Refused
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
+from shared.records.restore_holds import is_account_held
 from shared.web.access.tokens import ACCESS_LIFE
 
 
@@ -34,7 +35,16 @@ class SignedIn:
 def begin(
     person: Person, *, uow: UnitOfWork, key: DirectoryKey, clock: Clock, sign: Sign
 ) -> SignedIn:
-    """Begin a session for someone who showed both factors; a guest's ends with their link."""
+    """Begin a session for someone who showed both factors; a guest's ends with their link.
+
+    Every way of signing in comes here. Raises Refused ``account-unconfirmed`` after a restore.
+    """
+    if is_account_held(person.id, uow):
+        raise Refused(
+            "account-unconfirmed",
+            "Lockgate was restored from a backup, and your account has not been confirmed since. "
+            "You have done nothing wrong. Ask the partnership's manager or the administrator.",
+        )
     now, secret, guest = clock.now(), fresh_secret(), _guest(person.id, uow)
     ends_at = now + LONGEST
     if guest:

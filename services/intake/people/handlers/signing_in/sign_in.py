@@ -85,7 +85,7 @@ def check_password(
     buckets = _password_buckets(index, device, address, key)
     mark = throttle.reserve(buckets, uow_factory, clock)
     person = found[0] if found else None
-    fits = passwords.fits(person.password_hash if person else "", untrusted_password)
+    fits = passwords.fits(person.usable_hash if person else "", untrusted_password)
     if person is None or not fits or not person.active:
         raise Refused("sign-in-failed", "Check your email address and password.")
     stronger = passwords.hash(untrusted_password) if passwords.is_weak(person.password_hash) else ""

@@ -2,6 +2,7 @@
 
 Neither goes by itself. The child may belong to both cases, and without the register's entry he
 would not be hidden in copies. The date may be the true one, and a later one would give more time.
+Only a notification is set aside until the answer, because it would meet a deadline.
 """
 
 from collections.abc import Collection
@@ -15,7 +16,7 @@ from services.intake.domain.case_records import (
     Values,
     WrongFields,
 )
-from services.intake.domain.deadlines.facts import FACTS, ClockFact, FactKind
+from services.intake.domain.deadlines.facts import FACTS, WITH_THE_PANEL, ClockFact, FactKind
 from services.intake.handlers.case_records import (
     TO,
     Kind,
@@ -23,9 +24,15 @@ from services.intake.handlers.case_records import (
     add_record,
 )
 from services.intake.handlers.deadlines import (
+    REASON,
+    NewFact,
     load_facts,
+    make_fact,
+    open_reference,
+    record_fact,
     refresh,
     take_back_fact,
+    timeline,
 )
 from services.intake.handlers.doubted_children import (
     ANSWER,
@@ -38,6 +45,7 @@ from services.intake.review.handlers.start.case_details import PersonDetails
 from services.intake.review.handlers.start.cases import check_reference_anew
 from shared.domain.access.policy import Action
 from shared.domain.calendar import in_words, local_date
+from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
 
 
@@ -55,8 +63,8 @@ HANDED_OVER = Kind(
     QUESTION,
     "Children and dates from a case that was opened again",
     "A case was closed as a duplicate of this one, and has been opened again. These came from it. "
-    "Each stays on this case until you say whether it belongs here. A notification that stays "
-    "counts as this case's own, so answer today.",
+    "Each stays on this case until you say whether it belongs here, but a notification counts only "
+    "once you say that it does. So answer today.",
     (
         Field("child_name", "Child"),
         Field("child_born_on", "Date of birth", FieldType.DAY),
@@ -86,6 +94,10 @@ def ask_about_date(fact: ClockFact, duplicate: Recording, holder: Recording) -> 
     """Ask the other case's manager about a date that came from the duplicate."""
     words = f"{FACTS[fact.kind]}: {in_words(local_date(fact.happened_at))}"
     _ask({"date": words}, fact.id, duplicate, holder)
+    if fact.kind is FactKind.SIN_SENT and not timeline(holder.case, holder.uow).first(
+        WITH_THE_PANEL
+    ):
+        _take_back(fact, "It came from a case that was opened again.", holder)
 
 
 def _ask(values: Values, subject: str, duplicate: Recording, holder: Recording) -> None:
@@ -117,17 +129,50 @@ def _find_date(values: Values, at: Recording) -> ClockFact | None:
     return next(iter(at.uow.find(ClockFact, case=at.case, id=subject)), None)
 
 
+def _find_standing(fact: ClockFact, at: Recording) -> ClockFact | None:
+    """Return this date if it stands, or its copy if it was set aside and recorded again."""
+    reason = _open_reason(fact, at)
+    for known in load_facts(at.case, at.uow):
+        is_same = (known.kind, known.happened_at) == (fact.kind, fact.happened_at)
+        if is_same and _open_reason(known, at) == reason:
+            return known
+    return None
+
+
+def _open_reason(fact: ClockFact, at: Recording) -> str:
+    return at.desk.open_text(at.case, REASON, fact.sealed_reason) if fact.sealed_reason else ""
+
+
+def _repeat(fact: ClockFact, at: Recording) -> NewFact:
+    reference = open_reference(fact, at.desk).evidence
+    return NewFact(fact.kind, fact.happened_at, _open_reason(fact, at), reference)
+
+
 def _check_answer(values: Values, at: Recording) -> None:
     fact = _find_date(values, at)
-    if fact and values["belongs"] == "yes" and fact not in load_facts(at.case, at.uow):
-        raise WrongFields({"belongs": "This date was taken back. If it is right, record it again"})
-
-
-def _take_date_back(_record: CaseRecord, values: Values, at: Recording) -> None:
-    fact = _find_date(values, at)
-    if fact is None or values["belongs"] == "yes" or fact not in load_facts(at.case, at.uow):
+    if fact is None or values["belongs"] != "yes" or _find_standing(fact, at):
         return
-    reason = "It came from a case that was not a duplicate of this one."
+    if fact.kind is not FactKind.SIN_SENT:
+        raise WrongFields({"belongs": "This date was taken back. If it is right, record it again"})
+    try:
+        make_fact(at.case, _repeat(fact, at), at.by, at.uow, at.desk)
+    except (Invalid, Conflict) as error:
+        raise WrongFields({"belongs": error.message}) from error
+
+
+def _follow_answer(_record: CaseRecord, values: Values, at: Recording) -> None:
+    fact = _find_date(values, at)
+    if fact is None:
+        return
+    standing = _find_standing(fact, at)
+    if standing and values["belongs"] == "no":
+        _take_back(standing, "It came from a case that was not a duplicate of this one.", at)
+    elif not standing and values["belongs"] == "yes":
+        record_fact(at.case, _repeat(fact, at), by=at.by, uow=at.uow, desk=at.desk)
+        check_reference_anew(at)
+
+
+def _take_back(fact: ClockFact, reason: str, at: Recording) -> None:
     same_kind = [known for known in load_facts(at.case, at.uow) if known.kind is fact.kind]
     take_back_fact(fact, reason, by=at.by, uow=at.uow, desk=at.desk)
     if fact == same_kind[-1]:  # Otherwise a later correction holds, and must not be undone.
@@ -159,6 +204,6 @@ HANDED_OVER_ANSWER = Kind(
     answers=QUESTION,
     outcome="belongs",
     check=_check_answer,
-    then=_take_date_back,
+    then=_follow_answer,
     done="Your answer has been recorded.",
 )

@@ -1,0 +1,102 @@
+"""Whoever restores confirms the administrators and managers, who then confirm everybody else.
+
+The restore has closed every account before anything is asked, and each answer is saved by itself.
+An interruption therefore leaves the rest closed.
+"""
+
+import sys
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+
+import click
+
+from services.commands.key_operations import open_vault
+from services.hosting.composition import open_records
+from services.hosting.restore_marker import check_ready
+from services.intake.handlers.restore_holds import lift_account_hold
+from services.intake.people.domain import OPERATOR, index_form
+from services.intake.people.handlers import directory
+from services.intake.people.handlers.account_changes.held_accounts import find_leaders
+from services.intake.people.handlers.directory import PersonView
+from shared.domain.access.policy import Role
+from shared.domain.errors import Invalid
+from shared.ports.retry import commit_with_retry
+from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.vault import Vault
+from shared.records.restore_holds import HoldKind, find_held
+from shared.runtime.compose import open_database
+from shared.settings import Settings
+
+_BEFORE_ASKING = (
+    "The backup does not know who has left since. Answer n for anybody who has left or lost that "
+    "role, or whose password or phone was reset since. Their account then stays closed."
+)
+_AFTERWARDS = "To confirm them, run this in the operator's shell: lockgate confirm-accounts"
+
+
+def ask_about_accounts(settings: Settings, *, asks: bool = True) -> None:
+    """Ask about each administrator and manager who waits, and name those who still do.
+
+    Only a person at a terminal is asked. A script that answers y to everything cannot know who
+    has left.
+    """
+    with _open_accounts(settings) as (units, vault):
+        waiting = _list_waiting(units, vault)
+        if waiting and asks and sys.stdin.isatty() and sys.stdout.isatty():
+            click.echo(_BEFORE_ASKING)
+            try:
+                for person in waiting:
+                    if click.confirm(f"Confirm {_describe(person)}?", default=None):
+                        _confirm(person, units, vault)
+            except click.Abort:
+                click.echo()  # What is left is named below, and the restore goes on.
+            waiting = _list_waiting(units, vault)
+    for person in waiting:
+        click.echo(f"Not confirmed, and cannot sign in: {_describe(person)}")
+    click.echo(_AFTERWARDS if waiting else "No administrator or manager waits to be confirmed.")
+
+
+def confirm_named(settings: Settings, emails: Collection[str]) -> None:
+    """Confirm these accounts, or none of them. Raises Invalid ``account-not-waiting``."""
+    with _open_accounts(settings) as (units, vault):
+        waiting = {index_form(person.email): person for person in _list_waiting(units, vault)}
+        named = set(map(index_form, emails))
+        if not named <= waiting.keys():
+            raise Invalid(
+                "account-not-waiting",
+                "One of these addresses is not that of an administrator or manager who waits, so "
+                "nobody was confirmed. Run lockgate confirm-accounts by itself to see who waits.",
+            )
+        for address in sorted(named):
+            _confirm(waiting[address], units, vault)
+            click.echo(f"Confirmed: {_describe(waiting[address])}")
+
+
+@contextmanager
+def _open_accounts(settings: Settings) -> Iterator[tuple[UnitOfWorkFactory, Vault]]:
+    check_ready(settings.data_dir)
+    engine = open_database(settings, "intake")
+    try:
+        with open_vault(settings) as (vault, _jobs):
+            yield open_records("intake", engine, vault.clock), vault
+    finally:
+        engine.dispose()
+
+
+def _list_waiting(units: UnitOfWorkFactory, vault: Vault) -> list[PersonView]:
+    with units() as uow:
+        leaders = find_leaders(find_held(HoldKind.ACCOUNT, uow), uow)
+        return directory.see_some(leaders, uow=uow, vault=vault)
+
+
+def _confirm(person: PersonView, units: UnitOfWorkFactory, vault: Vault) -> None:
+    uow = units()
+    commit_with_retry(
+        lambda: lift_account_hold(person.id, reopened=True, by=OPERATOR, uow=uow, vault=vault), uow
+    )
+
+
+def _describe(person: PersonView) -> str:
+    if Role.ADMINISTRATOR not in person.roles:
+        return f"{person.called}, manager"
+    return f"{person.called}, administrator{' and manager' if Role.MANAGER in person.roles else ''}"
