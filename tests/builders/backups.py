@@ -30,7 +30,6 @@ from tests.builders.project import PROJECT
 ACTOR = Actor("per-officer", "upload")
 READER = Actor("per-reader", "release-read")
 CASES = ("case-1", "case-2")
-_OF_ACCESS = frozenset({"person.access-changed", "account.changed"})
 CHILD = """
 import os, signal, sys
 from pathlib import Path
@@ -143,10 +142,19 @@ class Installation:
             columns = enumerate(tables["person"].columns.keys())
             kept = [place for place, name in columns if not name.endswith("revision")]
             rows["person"] = [tuple(row[place] for place in kept) for row in rows["person"]]
-            rows["event_outbox"] = [
-                row for row in rows["event_outbox"] if _OF_ACCESS.isdisjoint(row)
-            ]
+            for name in ("session", "known_device", "api_token"):
+                del rows[name]
+        if service == "notification":
+            told = repr("agency-tokens-restored")
+            rows["delivery"] = [row for row in rows["delivery"] if told not in row]
         return rows
+
+    def lift_holds(self) -> None:
+        """Let intake forget what a restore closed, for a test that serves no page to confirm on."""
+        engine = compose.open_database(self.settings, "intake")
+        with engine.begin() as connection:
+            connection.execute(metadata_of("intake").tables["restore_hold"].delete())
+        engine.dispose()
 
     def beside(self, folder: Path, extra: Mapping[str, str] | None = None) -> Installation:
         """A fresh place with this one's root key, sharing its live keyring."""

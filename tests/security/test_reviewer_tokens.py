@@ -479,7 +479,7 @@ def test_a_restore_ends_it(reviewer):
     """The backup cannot know whether it was revoked later. The canary restores a real one."""
     desk = reviewer.story.site.parts.people
     with desk.uow_factory() as uow:
-        end_tokens(uow, desk.clock)
+        end_tokens(uow, desk.clock.now())
         uow.commit()
     assert reviewer.program.get(RELEASES).status_code == 401
     assert "restored from a backup" in reviewer.browser.read_page(TOKENS_PAGE)

@@ -6,24 +6,24 @@ An interruption therefore leaves the rest closed.
 
 import sys
 from collections.abc import Collection, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
 
 import click
 
 from services.commands.key_operations import open_vault
 from services.hosting.composition import open_records
 from services.hosting.restore_marker import check_ready
-from services.intake.handlers.restore_holds import lift_account_hold
+from services.intake.handlers.restore_holds import log_decision
 from services.intake.people.domain import OPERATOR, index_form
 from services.intake.people.handlers import directory
 from services.intake.people.handlers.account_changes.held_accounts import find_leaders
 from services.intake.people.handlers.directory import PersonView
 from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid
-from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.records.restore_holds import HoldKind, find_held
+from shared.records.restore_holds import HoldKind, RestoreHold, find_held
 from shared.runtime.compose import open_database
 from shared.settings import Settings
 
@@ -34,23 +34,49 @@ _BEFORE_ASKING = (
 _AFTERWARDS = "To confirm them, run this in the operator's shell: lockgate confirm-accounts"
 
 
+@dataclass(frozen=True, slots=True)
+class _Accounts:
+    """The two services that hold accounts. A command cannot send events, so it writes to both."""
+
+    intake: UnitOfWorkFactory
+    notification: UnitOfWorkFactory
+    vault: Vault
+
+    def list_waiting(self) -> list[PersonView]:
+        """Return the administrators and managers who are not confirmed."""
+        with self.intake() as uow:
+            leaders = find_leaders(find_held(HoldKind.ACCOUNT, uow), uow)
+            return directory.see_some(leaders, uow=uow, vault=self.vault)
+
+    def confirm(self, person: PersonView) -> None:
+        """Intake comes last, so that after an interruption the person is asked about again."""
+        with self.intake() as uow:
+            holds = uow.find(RestoreHold, what=HoldKind.ACCOUNT, about=person.id)
+        for hold in holds:
+            log_decision(hold, reopened=True, by=OPERATOR, vault=self.vault)
+            for units in (self.notification, self.intake):
+                with units() as uow:
+                    uow.remove(RestoreHold, hold.id)
+                    uow.commit()
+
+
 def ask_about_accounts(settings: Settings, *, asks: bool = True) -> None:
     """Ask about each administrator and manager who waits, and name those who still do.
 
     Only a person at a terminal is asked. A script that answers y to everything cannot know who
     has left.
     """
-    with _open_accounts(settings) as (units, vault):
-        waiting = _list_waiting(units, vault)
+    with _open_accounts(settings) as accounts:
+        waiting = accounts.list_waiting()
         if waiting and asks and sys.stdin.isatty() and sys.stdout.isatty():
             click.echo(_BEFORE_ASKING)
             try:
                 for person in waiting:
                     if click.confirm(f"Confirm {_describe(person)}?", default=None):
-                        _confirm(person, units, vault)
+                        accounts.confirm(person)
             except click.Abort:
                 click.echo()  # What is left is named below, and the restore goes on.
-            waiting = _list_waiting(units, vault)
+            waiting = accounts.list_waiting()
     for person in waiting:
         click.echo(f"Not confirmed, and cannot sign in: {_describe(person)}")
     click.echo(_AFTERWARDS if waiting else "No administrator or manager waits to be confirmed.")
@@ -58,8 +84,8 @@ def ask_about_accounts(settings: Settings, *, asks: bool = True) -> None:
 
 def confirm_named(settings: Settings, emails: Collection[str]) -> None:
     """Confirm these accounts, or none of them. Raises Invalid ``account-not-waiting``."""
-    with _open_accounts(settings) as (units, vault):
-        waiting = {index_form(person.email): person for person in _list_waiting(units, vault)}
+    with _open_accounts(settings) as accounts:
+        waiting = {index_form(person.email): person for person in accounts.list_waiting()}
         named = set(map(index_form, emails))
         if not named <= waiting.keys():
             raise Invalid(
@@ -68,32 +94,21 @@ def confirm_named(settings: Settings, emails: Collection[str]) -> None:
                 "nobody was confirmed. Run lockgate confirm-accounts by itself to see who waits.",
             )
         for address in sorted(named):
-            _confirm(waiting[address], units, vault)
+            accounts.confirm(waiting[address])
             click.echo(f"Confirmed: {_describe(waiting[address])}")
 
 
 @contextmanager
-def _open_accounts(settings: Settings) -> Iterator[tuple[UnitOfWorkFactory, Vault]]:
+def _open_accounts(settings: Settings) -> Iterator[_Accounts]:
     check_ready(settings.data_dir)
-    engine = open_database(settings, "intake")
-    try:
-        with open_vault(settings) as (vault, _jobs):
-            yield open_records("intake", engine, vault.clock), vault
-    finally:
-        engine.dispose()
+    with open_vault(settings) as (vault, _jobs), ExitStack() as stack:
 
+        def open_units(service: str) -> UnitOfWorkFactory:
+            engine = open_database(settings, service)
+            stack.callback(engine.dispose)
+            return open_records(service, engine, vault.clock)
 
-def _list_waiting(units: UnitOfWorkFactory, vault: Vault) -> list[PersonView]:
-    with units() as uow:
-        leaders = find_leaders(find_held(HoldKind.ACCOUNT, uow), uow)
-        return directory.see_some(leaders, uow=uow, vault=vault)
-
-
-def _confirm(person: PersonView, units: UnitOfWorkFactory, vault: Vault) -> None:
-    uow = units()
-    commit_with_retry(
-        lambda: lift_account_hold(person.id, reopened=True, by=OPERATOR, uow=uow, vault=vault), uow
-    )
+        yield _Accounts(open_units("intake"), open_units("notification"), vault)
 
 
 def _describe(person: PersonView) -> str:

@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 
 from sqlalchemy import Engine
 
-from services.commands.backup.credentials import end_credentials
+from services.commands.backup.credentials import end_credentials, tell_agencies
 from services.commands.backup.holds import place_holds
 from services.commands.backup.locks import RecoveryLock, RootLock
 from services.commands.backup.making import SECRET, STORAGE, Files, Making, Source
@@ -313,7 +313,8 @@ def _close_access(settings: Settings, engines: dict[str, Engine], manifest: Mani
     clock, keyring = system_clock(), open_keyring(settings)
     units = {name: open_records(name, engine, clock) for name, engine in engines.items()}
     place_holds(units, manifest.made_at)
-    end_credentials(units, clock)
+    end_credentials(units, clock.now())
+    tell_agencies(units, clock)
     with units["intake"]() as uow:
         skip_issued(keyring, clock.now(), uow)
         uow.commit()

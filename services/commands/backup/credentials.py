@@ -1,15 +1,20 @@
-"""Ends every session, token and unused link of a backup: each may have been ended since."""
+"""Ends every session, token and unused link of a backup: each may have been ended since.
+
+A command holds no key to sign intake's events, so it writes into each service itself. That also
+leaves no moment at which a service has started and not yet heard.
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import UTC, datetime
 
 from services.intake.people.domain import OPERATOR
-from services.intake.people.handlers import api_tokens, reviewer_tokens
+from services.intake.people.handlers import reviewer_tokens
 from services.intake.people.handlers.account_changes import changes, links
-from services.intake.people.handlers.signing_in import sessions
-from services.intake.people.records import Agency, ApiToken, Person
+from services.intake.people.records import Agency, ApiToken, KnownDevice, Person, Session
+from services.notification.handlers.telling import tell
 from shared.adapters.database.unit_of_work import SqlUnits
+from shared.domain.ids import new_id
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.web.access.projection import PersonAccess, keep_newest
@@ -17,13 +22,12 @@ from shared.web.access.projection import PersonAccess, keep_newest
 _REVISIONS_BEGAN = datetime(2025, 1, 1, tzinfo=UTC)
 
 
-def end_credentials(units: Mapping[str, SqlUnits], clock: Clock) -> None:
-    """End them in intake, and in the other services before those have heard any event."""
-    now = clock.now()
+def end_credentials(units: Mapping[str, SqlUnits], now: datetime) -> None:
+    """End them in intake, and have the other services refuse the access tokens made from them."""
     with units["intake"]() as uow:
         for link in links.living(now, uow):
             uow.save(replace(link, used_at=now))
-        ended = [*end_tokens(uow, clock), *_end_sessions(uow, clock)]
+        ended = [*end_tokens(uow, now), *_end_sessions(uow, now)]
         uow.commit()
     for service in units.keys() - {"intake"}:
         with units[service]() as uow:
@@ -32,29 +36,48 @@ def end_credentials(units: Mapping[str, SqlUnits], clock: Clock) -> None:
             uow.commit()
 
 
-def end_tokens(uow: UnitOfWork, clock: Clock) -> list[PersonAccess]:
-    """End reviewers' and agencies' tokens, and return the standing of the agencies'.
-
-    Every agency is told, because the backup does not know which made a token later.
-    """
-    reviewer_tokens.end(reviewer_tokens.Ending.RESTORED, clock.now(), uow, None, by=OPERATOR)
-    tokens = uow.find(ApiToken)
-    for token in tokens:
-        api_tokens.revoke(token.id, uow=uow, clock=clock)
-    for agency in uow.find(Agency, active=True):
-        officers = changes.officers_of(agency.id, uow=uow)
-        changes.tell("agency-tokens-restored", agency.id, officers, uow)
-    return [PersonAccess(token.id, 1, active=False) for token in tokens]
+def end_tokens(uow: UnitOfWork, now: datetime) -> list[PersonAccess]:
+    """End reviewers' and agencies' tokens, and return the standing of the agencies'."""
+    reviewer_tokens.end(reviewer_tokens.Ending.RESTORED, now, uow, None, by=OPERATOR)
+    for token in uow.find(ApiToken, revoked_at=None):
+        uow.save(replace(token, revoked_at=now))
+    return [PersonAccess(token.id, 1, active=False) for token in uow.find(ApiToken)]
 
 
-def _end_sessions(uow: UnitOfWork, clock: Clock) -> list[PersonAccess]:
+def tell_agencies(units: Mapping[str, SqlUnits], clock: Clock) -> None:
+    """Email every agency's officers, because the backup does not know which made a token later."""
+    with units["intake"]() as uow:
+        officers = [
+            officer
+            for agency in uow.find(Agency, active=True)
+            for officer in changes.officers_of(agency.id, uow=uow)
+        ]
+    cause = new_id("restore")
+    with units["notification"]() as uow:
+        for officer in officers:
+            tell(
+                uow,
+                cause=cause,
+                template="agency-tokens-restored",
+                person=officer,
+                case="",
+                subject=officer,
+                clock=clock,
+            )
+        uow.commit()
+
+
+def _end_sessions(uow: UnitOfWork, now: datetime) -> list[PersonAccess]:
+    for session in uow.find(Session, ended_at=None):
+        uow.save(replace(session, ended_at=now))
+    for device in uow.find(KnownDevice):
+        uow.remove(KnownDevice, device.id)
     # An access token of the lost site may have a later revision than the backup, also from an
     # earlier restore. A count of seconds is ahead of them all.
-    ahead = int((clock.now() - _REVISIONS_BEGAN).total_seconds())
-    for person in uow.find(Person, active=True):
-        uow.save(replace(person, access_revision=max(person.access_revision, ahead)))
-        sessions.end_all(person.id, uow=uow, clock=clock)
-    return [
-        PersonAccess(person.id, person.access_revision, person.active)
-        for person in uow.find(Person)
-    ]
+    ahead = int((now - _REVISIONS_BEGAN).total_seconds())
+    ended = []
+    for person in uow.find(Person):
+        revision = max(person.access_revision + 1, ahead)
+        uow.save(replace(person, access_revision=revision))
+        ended.append(PersonAccess(person.id, revision, person.active))
+    return ended

@@ -22,7 +22,13 @@ def lift_hold(hold: RestoreHold, *, reopened: bool, by: str, uow: UnitOfWork, va
     uow.emit("restore-hold.decided", case=hold.case, aggregate=hold.id, body=body)
     if hold.what is HoldKind.PERSON:
         uow.emit("role-hold.lifted", case=hold.case, aggregate=hold.id, body={"hold": hold.id})
+    log_decision(hold, reopened=reopened, by=by, vault=vault)
+
+
+def log_decision(hold: RestoreHold, *, reopened: bool, by: str, vault: Vault) -> None:
+    """Put on the log who reopened or ended what a restore had closed."""
     kind = "reopened-after-restore" if reopened else "ended-after-restore"
+    facts = {"what": hold.what.value, "about": hold.about, "actor": by}
     logged = {**facts, "backup_at": hold.backup_at.isoformat()}
     log_made_again(f"{kind}-{hold.id}", kind, hold.case, logged, vault)
 

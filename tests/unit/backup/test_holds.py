@@ -109,7 +109,7 @@ def test_an_unused_invitation_ends(at):
     sent = {"name": "Ann Okoye", "email": "ann@example.org", "role": "reviewer"}
     made = at.manager.api("POST", f"/cases/{at.case}/invitations", json=sent)
     assert at.find(Invitation, used_at=None), made.text
-    end_credentials({"intake": at.units}, at.clock)
+    end_credentials({"intake": at.units}, at.clock.now())
     assert not at.find(Invitation, used_at=None)
 
 

@@ -63,7 +63,7 @@ def test_a_lost_site_comes_back_with_backup_keyring_and_recovery_key(
     place = tmp_path / "backups"
     here = recoverable(full, recovery)
     assert here.run("backup", "make", place).exit_code == 0
-    before = {name: here.rows(name) for name in ("intake", "storage")}
+    before = here.lasting_rows("intake")
     there = lost(here, tmp_path / "there")
     shutil.rmtree(here.folder)
     how = ("--recovery", recovery, "--passphrase-file", tmp_path / "passphrase")
@@ -74,7 +74,7 @@ def test_a_lost_site_comes_back_with_backup_keyring_and_recovery_key(
     assert root.stat().st_mode & 0o077 == 0
     restored = there.run("restore", *how, place)
     assert restored.exit_code == 0, restored.output
-    assert there.rows("intake") == before["intake"]
+    assert there.lasting_rows("intake") == before
     assert all(there.reads(case, number) for case in CASES for number in range(3))
     assert "file-exists" in there.run("backup", "recover-root", *how, "--out", root, place).output
 

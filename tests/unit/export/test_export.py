@@ -227,6 +227,7 @@ def test_postgresql_and_s3_give_the_same_export(place, story, tmp_path, postgres
     moved, exports = place.beside(tmp_path / "moved", servers), []
     assert place.run("backup", "make", tmp_path / "backup").exit_code == 0
     assert moved.run("restore", tmp_path / "backup").exit_code == 0
+    moved.lift_holds()
     for one in (place, moved):
         out = one.folder.with_suffix(".export")
         agree_export(one, story)

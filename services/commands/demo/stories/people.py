@@ -8,7 +8,7 @@ live site, where what they made up would be emailed to the national bodies.
 import json
 import secrets
 import sys
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pyotp
@@ -119,6 +119,9 @@ def shut_out_demo_people(settings: Settings, desk: Desk) -> int:
             directory.set_active(
                 person.id, active=False, uow=uow, vault=desk.vault, clock=desk.clock, by=OPERATOR
             )
+            # An example account was never in use, so setup still invites an administrator.
+            shut_out = uow.get(Person, person.id)
+            uow.save(replace(shut_out, password_hash="", totp_on=False, sealed_totp=b""))
             uow.commit()
         closed += 1
     if not is_any_kept:  # Else `lockgate code` may still be how she gets her sign-in code.

@@ -10,7 +10,7 @@ from services.intake.views.restore_holds import load_own_holds
 from services.intake.views.today import list_duties
 from shared.domain.access.policy import Action
 from shared.records.restore_holds import HoldKind
-from shared.web.access.guard import guarded, may, subject
+from shared.web.access.guard import guarded, may
 
 
 def add(pages: Blueprint, front: Front) -> None:
@@ -33,7 +33,6 @@ def add(pages: Blueprint, front: Front) -> None:
             titles=titles,
             set_up=set_up,
             restored=[hold for hold in restored if hold.what is not HoldKind.LINK],
-            unconfirmed=len({role.case for role in subject().waiting}),
             address_of=address_of,
             today=front.desk.today(),
         )
