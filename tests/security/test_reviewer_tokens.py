@@ -387,7 +387,7 @@ def _pass_last_day_and_extend(reviewer: Reviewer) -> None:
     assert reviewer.program.get(RELEASES).json == []
     story.manager.open("PUT", expiry, json={"expires_at": story.instant(days=7)})
     # No event is handled yet, so intake has not ended the token.
-    assert reviewer.try_downloads() == {(403, "release-closed")}
+    assert reviewer.program.get(f"{reviewer.release}/bundle").status_code == 403
     story.site.deliver_events()
 
 

@@ -36,7 +36,8 @@ def restore(make_database):
         for name in {"redaction", "storage", "notification"} - units.keys():
             units[name] = make_database(name, RECORDS[name])
         place_holds({"intake": site.units, **units}, site.clock.now())
-        return {key: one.id for one in site.find(RestoreHold) for key in (one.what, one.about)}
+        holds = [hold for hold in site.find(RestoreHold) if hold.what != "account"]
+        return {key: hold.id for hold in holds for key in (hold.what, hold.about)}
 
     return place
 
