@@ -8,7 +8,7 @@ from services.hosting.composition import compose_site, read_panel, system_clock
 from services.hosting.embedded import alone, panel_receiver
 from services.intake.people.domain import OPERATOR, index_form
 from services.intake.people.handlers import directory
-from services.intake.people.handlers.account_changes.credentials import end_credentials
+from services.intake.people.handlers.credentials import end_credentials
 from services.intake.people.handlers.reviewer_tokens import Ending
 from services.intake.people.ports import Desk
 from services.intake.people.records import Person

@@ -14,11 +14,11 @@ import click
 from services.commands.key_operations import open_vault
 from services.hosting.composition import open_records
 from services.hosting.restore_marker import check_ready
-from services.intake.handlers.restore_holds import log_decision
 from services.intake.people.domain import OPERATOR, index_form
 from services.intake.people.handlers import directory
 from services.intake.people.handlers.account_changes.held_accounts import find_leaders
 from services.intake.people.handlers.directory import PersonView
+from services.intake.people.handlers.restore_holds import log_decision
 from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid
 from shared.ports.unit_of_work import UnitOfWorkFactory

@@ -7,6 +7,7 @@ import pytest
 from shared.contracts.envelope import Event
 from shared.domain.access.policy import Membership, Role
 from shared.domain.errors import Invalid
+from shared.records import restore_holds
 from shared.web.access.projection import RECORDS, ProjectedAccess, consumers
 from tests.platform_kit import START
 
@@ -14,7 +15,7 @@ from tests.platform_kit import START
 @pytest.fixture
 def units(make_database):
     """A service's database with nothing but the two records."""
-    return make_database("storage", RECORDS)
+    return make_database("storage", (*RECORDS, *restore_holds.RECORDS))
 
 
 def event(event_type: str, body: dict, case: str = "") -> Event:

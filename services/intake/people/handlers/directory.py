@@ -7,12 +7,18 @@ from datetime import UTC, datetime
 
 from services.intake.domain.register_people import check_family_label
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
-from services.intake.handlers.restore_holds import lift_account_hold
 from services.intake.log_entries import log_made_again
 from services.intake.people import domain
 from services.intake.people.guest import Guest
-from services.intake.people.handlers import api_tokens, guests, reviewer_tokens, team_leavers
-from services.intake.people.handlers.account_changes import agreements, changes, credentials, links
+from services.intake.people.handlers import (
+    api_tokens,
+    credentials,
+    guests,
+    reviewer_tokens,
+    team_leavers,
+)
+from services.intake.people.handlers.account_changes import agreements, changes, links
+from services.intake.people.handlers.restore_holds import lift_account_hold
 from services.intake.people.handlers.reviewer_tokens import Ending
 from services.intake.people.handlers.signing_in import sessions, throttle
 from services.intake.people.handlers.signing_in.sign_in import DIRECTORY

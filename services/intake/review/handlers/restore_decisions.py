@@ -3,10 +3,10 @@
 from collections.abc import Collection, Mapping
 
 from services.intake.handlers.case_records import Recording
-from services.intake.handlers.restore_holds import lift_account_hold, lift_hold
 from services.intake.people.guest import Guest
 from services.intake.people.handlers import directory, guests
 from services.intake.people.handlers.account_changes.held_accounts import is_confirmed_by_case
+from services.intake.people.handlers.restore_holds import lift_account_hold, lift_hold
 from services.intake.people.handlers.signing_in import sessions
 from services.intake.review.handlers.decision import signing
 from services.intake.review.handlers.national_review import pool

@@ -18,9 +18,9 @@ from services.intake.handlers.case_records import Recording, holding
 from services.intake.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.handlers.national import is_national
-from services.intake.handlers.restore_holds import lift_hold
 from services.intake.notices import send_notice
 from services.intake.people.handlers.directory import names_of
+from services.intake.people.handlers.restore_holds import lift_hold
 from services.intake.review.handlers.correspondence.dispatch import (
     Body,
     Dispatch,
