@@ -132,6 +132,30 @@ class Installation:
         engine.dispose()
         return found
 
+    def lasting_rows(self, service: str) -> dict[str, list[tuple]]:
+        """The same, without what a restore changes to end sessions and to hold accounts."""
+        rows = self.rows(service)
+        del rows["restore_hold"]
+        rows.pop("person_access", None)
+        if service == "intake":
+            tables = metadata_of(service).tables
+            columns = enumerate(tables["person"].columns.keys())
+            kept = [place for place, name in columns if not name.endswith("revision")]
+            rows["person"] = [tuple(row[place] for place in kept) for row in rows["person"]]
+            for name in ("session", "known_device", "api_token"):
+                del rows[name]
+        if service == "notification":
+            told = repr("agency-tokens-restored")
+            rows["delivery"] = [row for row in rows["delivery"] if told not in row]
+        return rows
+
+    def lift_holds(self) -> None:
+        """Let intake forget what a restore closed, for a test that serves no page to confirm on."""
+        engine = compose.open_database(self.settings, "intake")
+        with engine.begin() as connection:
+            connection.execute(metadata_of("intake").tables["restore_hold"].delete())
+        engine.dispose()
+
     def beside(self, folder: Path, extra: Mapping[str, str] | None = None) -> Installation:
         """A fresh place with this one's root key, sharing its live keyring."""
         (folder / "keys").mkdir(parents=True, mode=0o700)

@@ -119,7 +119,7 @@ def shut_out_demo_people(settings: Settings, desk: Desk) -> int:
             directory.set_active(
                 person.id, active=False, uow=uow, vault=desk.vault, clock=desk.clock, by=OPERATOR
             )
-            # Otherwise reactivating the account would make the example password work again.
+            # An example account was never in use, so setup still invites an administrator.
             shut_out = uow.get(Person, person.id)
             uow.save(replace(shut_out, password_hash="", totp_on=False, sealed_totp=b""))
             uow.commit()
