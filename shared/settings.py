@@ -27,6 +27,7 @@ PANEL_ANSWER_DAYS, REVIEW_CHECK_DAYS, _MOST_WORKING_DAYS = 15, 20, 130
 _MODELS_DIR = Path(sys.prefix, "share", "lockgate", "models")
 _PORT = 8080
 _MAIL_MEGABYTES, _MOST_MAIL_MEGABYTES = 20, 150
+MOST_SNAPSHOT_DAYS = 3650
 _HIGHEST_PORT = 65535
 _FASTEST_SCRUB = 10_000
 _MOST_YEARS = 150
@@ -122,6 +123,10 @@ class Settings:
     """The addresses of live copies of the keyring, separated by commas. Have at least one
     [on another machine](runbooks/install.md#the-keyrings-mirror). See
     [adding a mirror](runbooks/keys.md#replacing-a-copy-of-the-keyring).
+    """
+    keyring_snapshot_days: int
+    """For how many days [the mirror's snapshots](runbooks/install.md#snapshots-of-the-mirror), or
+    its bucket's old versions, last. 0 means that there are none. At most 3650.
     """
     keyring_access_key: str
     """The id of the access key for the keyring's buckets.
@@ -571,6 +576,7 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "backup_recovery_key_file": _file,
     "keyring_url": _url(""),
     "keyring_mirrors": _urls,
+    "keyring_snapshot_days": _bounded(0, MOST_SNAPSHOT_DAYS),
     "keyring_access_key": _text(""),
     "keyring_secret_key_file": _file,
     "mail_url": _url(""),

@@ -13,7 +13,9 @@ from services.hosting.composition import storage_at_hand, system_clock
 from services.hosting.embedded import alone
 from services.hosting.identity import rewrap_secrets
 from services.storage.maintenance.key_jobs import KeyJobs
+from services.storage.maintenance.old_root_keys import find_kept_root
 from services.storage.sealing.vault import StorageVault
+from services.storage.transparency.snapshot_periods import find_snapshot_days, record_snapshot_days
 from shared.adapters.keys.file import read_passphrase
 from shared.adapters.migrate import migrate
 from shared.crypto.root import protect_root, root_key_id
@@ -42,6 +44,23 @@ def open_vault(settings: Settings | None = None) -> Iterator[tuple[StorageVault,
         yield vault, KeyJobs(vault, others=others)
     finally:
         units.engine.dispose()
+
+
+def count_new_snapshots(vault: StorageVault) -> None:
+    """Record a longer period for snapshots, which a Lockgate that has not restarted does not know.
+
+    A shorter one is left to the start, because this shell may simply lack the setting.
+    """
+    days = load_settings().keyring_snapshot_days
+    vault.turns.write(
+        lambda uow: record_snapshot_days(max(days, find_snapshot_days(uow)), uow, vault.on_log)
+    )
+
+
+def describe_kept_root(vault: StorageVault) -> str:
+    """Return until when the last rotation's old key is kept, or nothing if it is not."""
+    kept = vault.turns.read(find_kept_root)
+    return f"{kept.job.source} is kept for snapshots until {kept.until}" if kept else ""
 
 
 def split_root(shares: int, needed: int) -> Iterator[str]:

@@ -30,7 +30,7 @@ def _background(command: Any) -> Any:
 @keys.command(name="rotate-root")
 @_background
 def rotate_root(*, background: bool) -> None:
-    """Wrap every case key under a new root key, then give up the old one."""
+    """Wrap every case key under a new root key, and give up the old one once it is not needed."""
     _job("rotate-root", "", background=background)
 
 
@@ -53,10 +53,12 @@ def reseal(case: str, *, background: bool) -> None:
 @keys.command()
 def status() -> None:
     """Print the root key's id, the copies of the keyring, and the state of each rotation."""
-    from services.commands.key_operations import open_vault
+    from services.commands.key_operations import describe_kept_root, open_vault
 
     with open_vault() as (vault, jobs):
         click.echo(f"root key  {vault.ring.keys.root_id}")
+        if kept := describe_kept_root(vault):
+            click.echo(f"          {kept}")
         click.echo(f"keyring   {', '.join(vault.ring.keyring.copies)}")
         for copy in vault.ring.keyring.away():
             click.echo(f"          {copy} does not answer, or cannot accept a key")
@@ -68,11 +70,12 @@ def status() -> None:
 
 
 def _job(kind: str, case: str, *, background: bool) -> None:
-    from services.commands.key_operations import open_vault
+    from services.commands.key_operations import count_new_snapshots, open_vault
     from services.storage.domain.key_sets import case_of
     from services.storage.domain.records import JobKind
 
-    with open_vault() as (_vault, jobs):
+    with open_vault() as (vault, jobs):
+        count_new_snapshots(vault)
         jobs.start(JobKind(kind), case, _ACTOR)
         for job in reversed(jobs.listed()):  # a case has two key sets to rotate
             if (job.state, job.kind, case_of(job.case)) != ("running", kind, case):

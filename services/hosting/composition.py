@@ -59,6 +59,7 @@ from services.storage.handlers.reader import released
 from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.log import Log
 from services.storage.transparency.publishing import Publishing
+from services.storage.transparency.snapshot_periods import record_snapshot_days
 from services.storage.transparency.witnessing import Witness
 from services.storage.web.releases.access import list_access
 from shared.adapters.clock_system import SystemClock
@@ -303,6 +304,8 @@ def build_storage(
         sandbox=open_sandbox(ground.settings),
         others=partial(rewrap_secrets, ground.settings.under_data("keys"), keys),
     )
+    days = ground.settings.keyring_snapshot_days
+    vault.turns.write(lambda uow: record_snapshot_days(days, uow, vault.on_log))
     vault.move_keys()
     vault.tend()
     vault.create_case("directory")

@@ -36,6 +36,7 @@ from services.storage.handlers.retention.publications import on_review_published
 from services.storage.handlers.search_index import Indexer
 from services.storage.maintenance.key_jobs import KeyJobs, nothing_else
 from services.storage.maintenance.keyring_watch import KeyringWatch
+from services.storage.maintenance.old_root_keys import retire_kept_roots
 from services.storage.maintenance.scrubbing import RATE, Scrubber
 from services.storage.maintenance.scrubbing import SECONDS as SCRUB_SECONDS
 from services.storage.sealing.custody import no_scrub
@@ -201,6 +202,7 @@ def build(
             Tick("storage.finish-destructions", EXPIRY_SECONDS, vault.finish_destructions),
             Tick("storage.finish-destroying-cases", EXPIRY_SECONDS, retention_desk.finish),
             Tick("storage.tend-keyring", TENDING_SECONDS, vault.tend),
+            Tick("storage.retire-root-keys", TENDING_SECONDS, partial(retire_kept_roots, vault)),
             Tick("storage.watch-keyring", WATCHING_SECONDS, KeyringWatch(vault).tick),
             Tick("storage.key-jobs", KEY_JOBS_SECONDS, key_jobs.work),
             *((Tick("storage.scrub", SCRUB_SECONDS, scrubber.tick),) if scrub_rate else ()),

@@ -72,6 +72,14 @@ class Keyring(Protocol):
         """Every case with a tombstone in a copy that answers."""
         ...
 
+    def find_unerased(self) -> frozenset[str]:
+        """Every case with both a tombstone and a key in the copies that answer."""
+        ...
+
+    def remove_tombstone(self, case: str) -> None:
+        """Take a planted tombstone out of every copy. Only a restore may, before any start."""
+        ...
+
     def ids(self, case: str) -> tuple[str, ...]:
         """The ids of a case's keys in the copies that answer, in order; none once erased."""
         ...

@@ -23,6 +23,7 @@ from shared.adapters.bus.rabbit_rights import excess_and_lack
 from shared.adapters.bus.sql import ROOM, SqlBus
 from shared.adapters.database.engines import open_engine
 from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keyring.snapshot_bucket import SnapshotBucket
 from shared.adapters.keyring.stores import (
     ErasableBlobs,
     ErasableFolder,
@@ -238,6 +239,8 @@ def _keyring_store(url: str, settings: Settings, setting: str) -> ErasableBlobs:
         return ErasableFolder(place, time.time(), make=_may_make(settings))
     if scheme in ("s3+https", "s3+http"):
         key, secret = settings.keyring_access_key, settings.keyring_secret_key_file
+        if setting == "keyring_mirrors" and settings.keyring_snapshot_days:
+            return _bucket(SnapshotBucket, url, settings, key, secret)
         return _bucket(ErasableS3, url, settings, key, secret)
     raise _unknown(setting)
 

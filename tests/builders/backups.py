@@ -79,9 +79,9 @@ class Installation:
         with self._variables():
             return load_settings()
 
-    def run(self, *words: str | Path) -> Result:
-        """A command on it."""
-        return CliRunner().invoke(cli, [str(word) for word in words], env=self.environment)
+    def run(self, *words: str | Path, typed: str = "") -> Result:
+        """A command on it, with what is typed at its questions."""
+        return CliRunner().invoke(cli, [str(word) for word in words], typed, env=self.environment)
 
     def fill(self) -> None:
         """People in every table of theirs, two cases with sealed objects, events not sent yet."""

@@ -13,6 +13,7 @@ from minio.versioningconfig import VersioningConfig
 
 from services.commands.doctor import store as checks
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, tried
+from services.commands.doctor.snapshots import check_snapshots
 from services.storage.domain.records import JobKind
 from services.storage.maintenance.key_jobs import KeyJobs
 from shared.adapters.blobs import s3 as blobs_s3
@@ -328,3 +329,47 @@ def test_lifecycle_rules_must_remove_leftovers_and_no_document(bucket, kind, rul
     found = verdict(checks.lifecycle, made.settings)
 
     assert (found.verdict, words in found.finding) == (said, True), found
+
+
+def mirror_in(made, days):
+    """Return settings with a folder for the keyring, and this bucket as its mirror."""
+    return replace(
+        made.settings, blobs_url="", keyring_mirrors=(made.url,), keyring_snapshot_days=days
+    )
+
+
+@pytest.mark.parametrize("kind", ["versioned", "COMPLIANCE"])
+def test_a_mirror_whose_versions_stay_needs_the_setting(bucket, guest, kind):
+    """With it, keys are kept, replaced and erased. Without it, the erasure stays outstanding."""
+    made = bucket(kind)
+    if kind == "versioned":
+        made.allow(guest, "ListBucketVersions")
+    keyring = compose.open_keyring(mirror_in(made, 30))
+    for case in ("case-1", "case-2"):
+        keyring.keep(case, "key-1", b"first")
+    keyring.replace("case-1", "key-1", b"second")
+    assert keyring.erase("case-1") == keyring.reconcile().outstanding == ()
+    assert keyring.find_incomplete() == ()
+    keyring.remove_tombstone("case-1")
+    assert (keyring.graves(), keyring.cases()) == (frozenset(), ("case-2",))
+    assert compose.open_keyring(mirror_in(made, 0)).erase("case-2") == ("mirror-1",)
+
+
+@pytest.mark.parametrize(
+    ("kind", "rights", "days", "said"),
+    [
+        ("versioned", (), 90, OK),
+        ("versioned", (), 30, BROKEN),
+        ("versioned", (), 0, ATTENTION),
+        ("COMPLIANCE", ("DeleteObjectVersion",), 90, ATTENTION),
+        ("plain", (), 90, ATTENTION),
+    ],
+    ids=["fit", "expires late", "not set", "only locked", "no versions"],
+)
+def test_doctor_checks_a_buckets_snapshots(bucket, guest, kind, rights, days, said):
+    """They must be out of the site's reach, and expire by the day that certificates name."""
+    made = bucket(kind)
+    made.rule(OLD)
+    reading = "GetBucketObjectLockConfiguration", "GetLifecycleConfiguration", "GetBucketVersioning"
+    made.allow(guest, "ListBucketVersions", *reading, *rights)
+    assert check_snapshots(mirror_in(made, days)).verdict == said

@@ -188,7 +188,7 @@ def test_the_runbook_ends_with_a_pack_that_names_the_partnership(shell, mail, tm
         assert "ok        newest backup" in group
         # The mirror is on this machine here. `test_site_life.py` has it on a share.
         needing_attention = set(re.findall(r"^attention ([^:]+)", group, re.MULTILINE))
-        assert needing_attention - {"HEIC pictures"} == {"keyring mirror"}
+        assert needing_attention - {"HEIC pictures"} == {"keyring mirror", "keyring snapshots"}
         assert "whole and authentic" in offline.follow(find_steps(PAGE, "4."))
         story = set_up_people(accept_invitation(first, "pat@example.org"), mail)
         story.fill_register()

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 import click
 
 from services.commands.backup.reporting import Warnings, report_restore
+from services.commands.options import certificate_option
 
 if TYPE_CHECKING:
     from services.commands.backup.manifests import Manifest
@@ -142,19 +143,28 @@ def recover_root(
 @_backup_option
 @_recovery_option
 @_passphrase_option
+@certificate_option
 @click.argument("source", type=_PLACE)
-def restore(source: Path, backup: str, recovery: Path | None, passphrase_file: Path | None) -> None:
+def restore(
+    source: Path,
+    backup: str,
+    recovery: Path | None,
+    passphrase_file: Path | None,
+    certificates: tuple[Path, ...],
+) -> None:
     """Put a backup in SOURCE into this installation, which must be empty.
 
     The root key and the keyring must be in place. After an interruption run it again. The recovery
     key also opens backups of an earlier root key.
     """
     from services.commands.backup import command
+    from services.commands.backup.destructions import gather_evidence
     from shared.settings import load_settings
 
-    secret = _unlocked(recovery, passphrase_file)
+    settings, secret = load_settings(), _unlocked(recovery, passphrase_file)
+    evidence = gather_evidence(certificates, settings, asks=True)
     manifest, done, keyless = command.restore(
-        load_settings(), source, backup, recovery=secret, warn=Warnings().warn
+        settings, source, backup, recovery=secret, warn=Warnings().warn, evidence=evidence
     )
     click.echo(f"{_line(manifest)}: restored, {done.again} events are sent again")
     if not report_restore(done, keyless):

@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 from sqlalchemy import Engine
 
+from services.commands.backup.destructions import Evidence, list_unreadable, settle_destructions
 from services.commands.backup.holds import end_invitations, end_reviewer_tokens, place_holds
 from services.commands.backup.locks import RecoveryLock, RootLock
 from services.commands.backup.making import SECRET, STORAGE, Files, Making, Source
@@ -26,7 +27,6 @@ from services.hosting.composition import open_records, system_clock
 from services.hosting.embedded import alone
 from services.hosting.identity import keep_secret, plain_secrets
 from services.hosting.restore_marker import check_ready
-from services.storage.domain.records import CaseKey, KeyState
 from shared.adapters.blobs.folder import FolderBlobs
 from shared.adapters.keys.file import read_passphrase
 from shared.adapters.migrate import metadata_of, state
@@ -83,15 +83,18 @@ def restore(
     step: Callable[[str], None] = nothing,
     recovery: RecipientSecret | None = None,
     warn: Warn | None = None,
-) -> tuple[Manifest, Restored, int]:
-    """Put a backup, or the newest, into this empty installation; how many cases have no key.
+    *,
+    evidence: Evidence | None = None,
+) -> tuple[Manifest, Restored, list[str]]:
+    """Put a backup, or the newest, into this empty installation; which cases cannot be read.
 
     With the recovery key a backup of another root key is restored, too; what it holds under that
     one is wrapped by the root key that is there. Backups that do not open are passed over only if
     there is somebody to ``warn``.
 
     Raises Invalid ``keyring-missing`` where there is no keyring, ``root-key-missing`` where there
-    is no root key, Conflict ``already-running``, and as ``restoring.restore`` does.
+    is no root key, Conflict ``already-running``, and as ``restoring.restore`` and
+    ``settle_destructions`` do.
     """
     with data_folder():
         settings.data_dir.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -108,12 +111,14 @@ def restore(
         keyless = list[str]()
 
         def finish() -> None:
+            with open_vault(settings) as (vault, _jobs):
+                settle_destructions(vault, evidence or Evidence())
             _close_access(settings, engines, manifest)
             step("holds")
             keyless.extend(_tend(settings))
 
         done = put_back(manifest, store, target, finish, step)
-        return manifest, done, len(keyless)
+        return manifest, done, keyless
 
 
 def listed(
@@ -320,12 +325,10 @@ def _close_access(settings: Settings, engines: dict[str, Engine], manifest: Mani
 
 
 def _tend(settings: Settings) -> list[str]:
-    """Let the database hear of the keyring's tombstones; active cases without a key there."""
+    """Let the database hear of the keyring's tombstones; the cases that cannot be read."""
     with open_vault(settings) as (vault, _jobs):
         vault.tend()
-        active = vault.turns.read(lambda uow: uow.find(CaseKey, state=KeyState.ACTIVE))
-        ring = vault.ring.keyring
-        return [one.id for one in active if ring.find(one.id, one.key_id) is None]
+        return list_unreadable(vault)
 
 
 @contextmanager

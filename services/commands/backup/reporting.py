@@ -21,11 +21,12 @@ class Warnings:
         click.echo(line, err=True)
 
 
-def report_restore(done: Restored, keyless: int) -> bool:
+def report_restore(done: Restored, keyless: list[str]) -> bool:
     """Say what a person has to know after a restore, and return whether it was whole."""
     click.echo("Public pages, links and releases stay closed until managers confirm them on Today.")
     for key in done.lost:
         click.echo(f"damaged in the backup and not restored: {key}", err=True)
     if keyless:
-        click.echo(f"{keyless} cases have no key in the keyring and cannot be read", err=True)
+        advice = "These cases cannot be read. See docs/runbooks/restore.md#errors"
+        click.echo("\n  ".join([advice, *keyless]), err=True)
     return not (keyless or done.lost)

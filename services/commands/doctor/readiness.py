@@ -8,6 +8,7 @@ from pathlib import Path
 
 from services.commands.doctor import identity_provider, machine, name_model, notify, recovery
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check, tried
+from services.commands.doctor.snapshots import check_snapshots
 from services.hosting.statements import load_statements
 from shared.domain.errors import Invalid
 from shared.runtime.compose import is_live
@@ -78,6 +79,7 @@ def _check_redaction(settings: Settings) -> Iterator[Check]:
 
 def _check_storage(settings: Settings, backups: Path | None) -> Iterator[Check]:
     yield recovery.check_mirrors(settings)
+    yield check_snapshots(settings)
     yield recovery.check_recovery_key(settings)
     yield recovery.check_newest_backup(settings, backups)
 

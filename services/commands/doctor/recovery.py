@@ -21,7 +21,7 @@ def check_mirrors(settings: Settings) -> Check:
     """Whether the keyring has a mirror on another machine, by what is mounted now."""
     name = "keyring mirror"
     if has_mirror_elsewhere(settings):
-        return Check(name, OK, "on another machine; keep it out of every backup and snapshot")
+        return Check(name, OK, "on another machine; keep it out of every backup")
     found = "none is on another machine" if settings.keyring_mirrors else "none is set"
     harm = "every case would be lost with the keyring's machine, whatever the backups hold"
     return Check(name, ATTENTION, f"{found}; {harm}", f"use a network share or a bucket: {GUIDE}")

@@ -13,6 +13,7 @@ from services.storage.transparency.witnessing import (
 from shared.adapters.blobs.s3 import S3Blobs
 from shared.adapters.blobs.s3_locks import Lock
 from shared.adapters.clock_system import SystemClock
+from shared.adapters.keyring.snapshot_bucket import SnapshotBucket
 from shared.domain.errors import Corrupt, Refused, Unavailable
 from shared.files.durable import advice
 from shared.ports.blobs import Blobs, purge
@@ -141,7 +142,7 @@ def _fault(store: Blobs) -> str | None:
     if not isinstance(store, S3Blobs):
         return ""
     try:
-        if store.settings.default_retention():
+        if not isinstance(store, SnapshotBucket) and store.settings.default_retention():
             return "has a default retention, so no case can be destroyed"
         return (
             "a lifecycle rule deletes keys" if store.settings.lifecycle("").expires_current else ""

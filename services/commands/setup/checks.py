@@ -76,6 +76,11 @@ def check_answers(variables: Mapping[str, str], settings: Settings) -> None:
             raise _wrong(f"The disk or share for {folder} is not mounted.")
 
 
+def has_site(site: str) -> bool:
+    """Return whether the site has been made on this machine, wherever its root key is kept."""
+    return Path("/var/lib", site, "keys", "log.pem").exists()
+
+
 def check_root_key(site: str, settings: Settings) -> None:
     """Raise unless the site's root key opens, or there has never been one."""
     key_file = compose.root_file(settings)

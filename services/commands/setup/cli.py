@@ -4,7 +4,7 @@ from pathlib import Path
 
 import click
 
-from services.commands.options import EXISTING_FILE
+from services.commands.options import EXISTING_FILE, certificate_option
 
 
 @click.command()
@@ -23,6 +23,7 @@ from services.commands.options import EXISTING_FILE
     "--recovery", type=EXISTING_FILE, help="To restore: the recovery key's private key file."
 )
 @click.option("--backup", "backup_id", default="", help="To restore: its id, if not the newest.")
+@certificate_option
 def setup(
     answers: Path | None,
     *,
@@ -34,6 +35,7 @@ def setup(
     passphrase_file: Path | None = None,
     recovery: Path | None = None,
     backup_id: str = "",
+    certificates: tuple[Path, ...] = (),
 ) -> None:
     """Set a site up on this machine, as root, or change its answers.
 
@@ -46,8 +48,15 @@ def setup(
 
     given = None
     if restores:
-        given = Restore(root_key, passphrase_file, backup_id, _unlocked(recovery, None))
-    elif root_key or passphrase_file or recovery or backup_id:
+        given = Restore(
+            root_key,
+            passphrase_file,
+            backup_id,
+            _unlocked(recovery, None),
+            certificates,
+            asks=not yes,
+        )
+    elif root_key or passphrase_file or recovery or backup_id or certificates:
         raise click.UsageError("Those options need --restore.")
     set_up_site(
         read_answers(answers), pilot=pilot, asks=not yes, starts=not no_start, restore=given

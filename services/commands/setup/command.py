@@ -9,7 +9,6 @@ import re
 import sys
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from functools import partial
 from pathlib import Path
 
 import click
@@ -23,7 +22,11 @@ from services.commands.setup.answers import (
     parse_variables,
 )
 from services.commands.setup.configuration import CLAMD, PROGRAM, SETTINGS, _find_home, read_file
-from services.commands.setup.mirror import list_mirror_warnings
+from services.commands.setup.mirror import (
+    ask_for_snapshot_days,
+    list_mirror_warnings,
+    require_mirror_elsewhere,
+)
 from services.commands.setup.restoring import (
     Restore,
     RestorePlan,
@@ -34,7 +37,7 @@ from services.commands.setup.restoring import (
     restore_data,
 )
 from shared.domain.errors import Invalid, LockgateError
-from shared.settings import Settings
+from shared.settings import Settings, variable
 
 
 def set_up_site(
@@ -54,6 +57,8 @@ def set_up_site(
     site = PILOT if pilot else LIVE
     with machine.holding_site(), machine.naming_file_errors():
         variables = _settle_answers(site, given, _read_earlier_answers(site), asks=asks)
+        if site == LIVE:
+            variables |= _settle_mirror(variables, asks=asks, restores=restore is not None)
         with machine.using_variables(variables) as settings:
             plan = plan_restore(site, settings, restore) if restore else None
             if plan is None:
@@ -112,7 +117,7 @@ def _settle_answers(
     site: str, given: Mapping[str, str], earlier: Mapping[str, str], *, asks: bool
 ) -> dict[str, str]:
     """Return the site's variables, once they have passed every check."""
-    ask = partial(click.prompt, default="", show_default=False) if asks else None
+    ask = _ask if asks else None
     while True:
         variables = gather_variables(site, given, earlier, ask)
         _follow_certificate(variables)
@@ -129,6 +134,26 @@ def _settle_answers(
             given = {name: answer for name, answer in given.items() if name not in _QUESTIONS}
         else:
             return variables
+
+
+def _settle_mirror(variables: Mapping[str, str], *, asks: bool, restores: bool) -> dict[str, str]:
+    """Make sure that a new live site's keys leave its machine, and return how long snapshots last.
+
+    A restore asks too, because the answer may have been lost with the machine.
+    """
+    is_new = not restores and not checks.has_site(LIVE)
+    if is_new:
+        with machine.using_variables(variables) as settings:
+            checks.check_root_key(LIVE, settings)  # a site that has lost its data is not new
+            require_mirror_elsewhere(settings, asks=asks)
+    name = variable("keyring_snapshot_days")
+    if variables.get(name) or not (is_new or (restores and asks)):
+        return {}
+    return {name: ask_for_snapshot_days(_ask if asks else None, proposes=is_new)}
+
+
+def _ask(question: str) -> str:
+    return str(click.prompt(question, default="", show_default=False))
 
 
 def _follow_certificate(variables: dict[str, str]) -> None:

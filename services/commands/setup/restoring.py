@@ -10,6 +10,7 @@ from pathlib import Path
 import click
 
 from services.commands.backup import command as backups
+from services.commands.backup.destructions import Evidence, gather_evidence
 from services.commands.backup.locks import Lock, RecoveryLock, RootLock
 from services.commands.backup.manifests import Manifest
 from services.commands.backup.opening import choose_backup
@@ -20,9 +21,9 @@ from services.commands.setup.installing import give_to_site, list_folders
 from services.commands.setup.machine import USER, acting_as_site, name_backups
 from services.hosting.restore_marker import MARK
 from shared.adapters.blobs.folder import FolderBlobs
-from shared.adapters.keys.file import FileKeys, read_passphrase
+from shared.adapters.keys.file import FileKeys, list_older_files, read_passphrase
 from shared.crypto.recipients import RecipientSecret
-from shared.crypto.root import protect_root, unprotect_root
+from shared.crypto.root import protect_root, root_key_id, unprotect_root
 from shared.domain.errors import Conflict, Corrupt, Invalid
 from shared.files.durable import keep_first, write_whole
 from shared.files.mounts import find_share_server
@@ -38,6 +39,8 @@ class Restore:
     passphrase_file: Path | None = None
     backup: str = ""
     recovery: RecipientSecret | None = field(default=None, repr=False)
+    certificates: tuple[Path, ...] = ()
+    asks: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,6 +51,8 @@ class RestorePlan:
     root: bytes | None = field(repr=False)
     passphrase: str | None = field(repr=False)
     recovery: RecipientSecret | None = field(repr=False)
+    older_roots: list[bytes] = field(repr=False)
+    evidence: Evidence
 
 
 def plan_restore(site: str, settings: Settings, given: Restore) -> RestorePlan:
@@ -69,12 +74,17 @@ def plan_restore(site: str, settings: Settings, given: Restore) -> RestorePlan:
     passphrase_file = given.passphrase_file or Path("/etc", site, "root.passphrase")
     passphrase = read_secret(passphrase_file) if passphrase_file.exists() else None
     root = _read_root_key(settings, given, passphrase)
-    lock = _choose_lock(settings, root, given.recovery)
+    older_files = list_older_files(given.root_key) if given.root_key and root else []
+    older_roots = [_open_root_key(file, passphrase) for file in older_files]
+    lock = _choose_lock(settings, root, older_roots, given.recovery)
     store = Store(FolderBlobs(place, time.time(), make=False), lock)
     manifest = choose_backup(store, given.backup, Warnings().warn)
     if root is None and isinstance(lock, RecoveryLock) and compose.root_file(settings):
         root = lock.root(manifest.id, store.head(manifest.id))
-    return RestorePlan(manifest, root, passphrase, given.recovery)
+    if given.asks and settings.keyring_snapshot_days:
+        click.echo(f"The backup was made {manifest.made_at:%Y-%m-%d %H:%MZ}.")
+    evidence = gather_evidence(given.certificates, settings, asks=given.asks)
+    return RestorePlan(manifest, root, passphrase, given.recovery, older_roots, evidence)
 
 
 def _read_root_key(settings: Settings, given: Restore, passphrase: str | None) -> bytes | None:
@@ -100,11 +110,16 @@ def _open_root_key(file: Path, passphrase: str | None) -> bytes:
         raise Corrupt(error.code, said) from error
 
 
-def _choose_lock(settings: Settings, root: bytes | None, recovery: RecipientSecret | None) -> Lock:
+def _choose_lock(
+    settings: Settings,
+    root: bytes | None,
+    older_roots: list[bytes],
+    recovery: RecipientSecret | None,
+) -> Lock:
     if recovery is not None:
         return RecoveryLock(recovery)
     if root is not None:
-        return RootLock(FileKeys(root))
+        return RootLock(FileKeys(root, older=older_roots))
     if compose.root_file(settings) is None:
         return RootLock(compose.open_keys(settings))
     raise Invalid(
@@ -160,9 +175,16 @@ def restore_data(site: str, settings: Settings, plan: RestorePlan) -> bool:
             key_file.parent.mkdir(exist_ok=True, mode=0o700)
             passphrase = read_passphrase(settings.root_passphrase_file)
             keep_first(key_file, protect_root(plan.root, passphrase))
+            for older in plan.older_roots:
+                older_file = key_file.with_name(f"{key_file.name}.{root_key_id(older)}")
+                keep_first(older_file, protect_root(older, passphrase))
         click.echo(f"Restoring {len(plan.manifest.blobs)} objects")
         _, done, keyless = backups.restore(
-            settings, name_backups(site), plan.manifest.id, recovery=plan.recovery
+            settings,
+            name_backups(site),
+            plan.manifest.id,
+            recovery=plan.recovery,
+            evidence=plan.evidence,
         )
     click.echo(f"Restored the backup of {plan.manifest.made_at:%Y-%m-%d %H:%MZ}.")
     return report_restore(done, keyless)

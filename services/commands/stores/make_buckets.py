@@ -23,7 +23,10 @@ def prepare_stores(settings: Settings, warn: Callable[[str], None]) -> int:
     # Said before the filling, after which nothing shows that the copy was new.
     for name in new_copies:
         warn(_describe_new_copy(name, waiting))
-    if keyring.find_incomplete():
+    if keyring.find_unerased() and _count_waiting_destructions(settings) is None:
+        # This may be a snapshot that waits for a restore, and the tombstones may be planted.
+        warn("Some keys have a tombstone, so the next restore or start will fill the copies.")
+    elif keyring.find_incomplete():
         for name in keyring.reconcile().outstanding:
             warn(f"{name} could not be brought up to date. Run lockgate doctor to see why.")
     return places

@@ -6,7 +6,8 @@ already is passed over. Uploads and openings go on: old keys unwrap until the jo
 
 **Root.** A new root key is current at once. Every record of the keyring is wrapped anew under it
 and replaced, until a walk through all of them finds none under another; only then, with every copy
-of the keyring at hand, are the older root keys retired.
+of the keyring at hand, are the older root keys retired. Where snapshots of the mirror still need
+them, they are kept for now (old_root_keys.py).
 
 **Case.** A new case key is current at once, for objects and values. The document keys of the case's
 objects are wrapped under it and the new headers kept beside the blobs. The old key stays in the
@@ -33,6 +34,7 @@ from services.storage.sealing import case_keys
 from services.storage.sealing.case_keys import OpenKey
 from services.storage.sealing.rewrapping import rewrapped
 from services.storage.sealing.streams import unreadable_is_corrupt
+from services.storage.transparency.snapshot_periods import find_last_expiry
 from shared.domain.errors import Corrupt, Unavailable
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
@@ -125,6 +127,8 @@ class RootRotation:
                 "A copy of the keyring does not answer; the old root key is kept until it does.",
                 copy=outstanding[0],
             )
+        if self._turns.read(lambda uow: find_last_expiry(self._clock.now(), uow)):
+            return
         self._ring.keys.retire(job.source)
         self._step("rotate-root:retired")
 

@@ -1,11 +1,13 @@
 """What is left to say of what was destroyed: its entry on the log, and the signed certificate."""
 
 import json
+from datetime import date
 from hashlib import sha256
 
 from services.storage.domain.key_sets import case_of, is_sources, set_of_key
 from services.storage.domain.records import CaseDestruction, LogLeaf, StoredObject
 from services.storage.transparency.log import Log, receipt
+from services.storage.transparency.snapshot_periods import find_last_expiry
 from shared.crypto.framing import encode_context
 from shared.crypto.receipts import sign_receipt
 from shared.ports.unit_of_work import UnitOfWork
@@ -22,6 +24,12 @@ def entry_of(key_set: str, *, uow: UnitOfWork) -> LogLeaf | None:
     return None
 
 
+def read_last_expiry(signed: bytes) -> date | None:
+    """Return the day on which a stored certificate says that the last snapshot expires, if any."""
+    day = json.loads(signed)["fields"].get("snapshots_expire_on")
+    return date.fromisoformat(day) if day else None
+
+
 def certificate(one: CaseDestruction, *, uow: UnitOfWork, log: Log) -> tuple[bytes, str]:
     """The signed certificate, and its SHA-256; the keys must be gone.
 
@@ -32,6 +40,7 @@ def certificate(one: CaseDestruction, *, uow: UnitOfWork, log: Log) -> tuple[byt
     facts = json.loads(leaf.body)["facts"]
     proof = receipt(uow, leaf)
     count, objects = _objects(one.id, uow)
+    last_expiry = find_last_expiry(leaf.at, uow)
     signed = sign_receipt(
         log.signer.key,
         {
@@ -44,6 +53,7 @@ def certificate(one: CaseDestruction, *, uow: UnitOfWork, log: Log) -> tuple[byt
             "confirmed_by": one.confirmed_by,
             "confirmed_at": one.confirmed_at.isoformat() if one.confirmed_at else "",
             "destroyed_at": leaf.at.isoformat(),
+            "snapshots_expire_on": last_expiry.isoformat() if last_expiry else "",
             "keys_digest": facts.get("digest", ""),
             "keyring_copies": facts.get("copies", 0),
             "objects": count,

@@ -19,8 +19,13 @@ class Lifecycle:
     """What the rules that are on do below a prefix: the first two to all, the last to any."""
 
     aborts_unfinished: bool
-    expires_old_versions: bool
+    old_version_days: int | None
     expires_current: bool
+
+    @property
+    def expires_old_versions(self) -> bool:
+        """Whether every old version goes in the end."""
+        return self.old_version_days is not None
 
 
 class BucketSettings:
@@ -41,6 +46,15 @@ class BucketSettings:
             if mode and count != "0":
                 return f"{mode} mode for {count} {unit.lower()}{'' if count == '1' else 's'}"
         return ""
+
+    def retention_days(self) -> int:
+        """For how many days each new object is locked at most; 0 for not at all."""
+        default = self._read("object-lock", "s3:GetBucketObjectLockConfiguration")
+        days, years = (
+            int(default.findtext(f".//{{*}}DefaultRetention/{{*}}{unit}") or 0)
+            for unit in ("Days", "Years")
+        )
+        return days + 366 * years
 
     def keeps_versions(self) -> bool:
         """Whether versioning is on, or was: a bucket keeps what it has when it is suspended."""
@@ -66,10 +80,14 @@ class BucketSettings:
         ]
         return Lifecycle(
             aborts_unfinished=any(_has(one, "AbortIncompleteMultipartUpload") for one in for_all),
-            expires_old_versions=any(
-                _has(one, "NoncurrentVersionExpiration")
-                and not _has(one, "NewerNoncurrentVersions")  # a deleted blob has only one
-                for one in for_all
+            old_version_days=min(
+                (
+                    int(days)
+                    for rule in for_all
+                    if (days := rule.findtext("{*}NoncurrentVersionExpiration/{*}NoncurrentDays"))
+                    and not _has(rule, "NewerNoncurrentVersions")  # a deleted blob has only one
+                ),
+                default=None,
             ),
             expires_current=any(
                 _has(one, "Expiration/{*}Days", "Expiration/{*}Date") for one in for_any

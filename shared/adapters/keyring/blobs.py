@@ -19,6 +19,7 @@ from hmac import compare_digest
 
 from shared.adapters.keyring import record as layout
 from shared.adapters.keyring.record import Entry
+from shared.adapters.keyring.snapshot_bucket import PROBES, SnapshotBucket
 from shared.adapters.keyring.stores import ErasableBlobs
 from shared.domain.errors import Corrupt, Invalid, Refused, Unavailable
 from shared.ports.blobs import purge, unreadable
@@ -124,6 +125,17 @@ class BlobKeyring:
     def graves(self) -> frozenset[str]:
         """Every case with a tombstone in a copy that answers."""
         return frozenset(_graves(self._places(layout.CASES)))
+
+    def find_unerased(self) -> frozenset[str]:
+        """Every case with both a tombstone and a key in the copies that answer."""
+        places = self._places(layout.CASES)
+        return frozenset(_graves(places) & {case for case, key_id in places if key_id})
+
+    def remove_tombstone(self, case: str) -> None:
+        """Take a planted tombstone out of every copy; see the port."""
+        for name, store in self._stores.items():
+            with _needing_copy(name):
+                store.erase(layout.tombstone_place(case))
 
     def ids(self, case: str) -> tuple[str, ...]:
         """The ids of a case's keys in the copies that answer, in order; none once erased."""
@@ -299,7 +311,8 @@ def _probe(store: ErasableBlobs) -> None:
     """List, write and delete where the keys lie: a read-only or full copy can still be listed."""
     any(store.keys(layout.CASES))
     # Each probe has its own name, because several processes may ask at once.
-    place = f"{layout.CASES}probe-{secrets.token_hex(8)}"
+    folder = PROBES if isinstance(store, SnapshotBucket) else layout.CASES
+    place = f"{folder}probe-{secrets.token_hex(8)}"
     store.put(place, [b"probe"])
     purge(store, place)
 

@@ -12,7 +12,7 @@ import os
 import secrets
 import stat
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
@@ -40,10 +40,12 @@ class FileKeys:
     looks at the file before each wrap, and again for a root key it does not know.
     """
 
-    def __init__(self, root: bytes, files: RootFiles | None = None) -> None:
+    def __init__(
+        self, root: bytes, files: RootFiles | None = None, *, older: Sequence[bytes] = ()
+    ) -> None:
         self._files = files
         self._lock = threading.Lock()
-        self._roots = {roots.root_key_id(root): root}
+        self._roots = {roots.root_key_id(key): key for key in (*older, root)}
         self._root_id = roots.root_key_id(root)
 
     @classmethod
@@ -220,7 +222,7 @@ class RootFiles:
             file.unlink()
 
     def _older(self) -> list[Path]:
-        return sorted(self._path.parent.glob(f"{self._path.name}.root-*"))
+        return list_older_files(self._path)
 
     def _protect(self, root: bytes) -> bytes:
         return roots.protect_root(root, self._passphrase, cost=self._cost)
@@ -247,6 +249,11 @@ class RootFiles:
                 f"A key file cannot be changed. {advice(error)}",
                 errno=error.errno,
             ) from error
+
+
+def list_older_files(current: Path) -> list[Path]:
+    """Return the files of the older root keys that lie beside the current one's."""
+    return sorted(current.parent.glob(f"{current.name}.root-*"))
 
 
 def _overwrite(file: Path) -> None:

@@ -17,7 +17,9 @@ for folder in etc srv opt var/lib; do
 done
 mkdir -p /opt/lockgate && mount --bind "$PROJECT" /opt/lockgate && cd /opt/lockgate
 """
-SETUP = f"{sys.executable} -m services.cli setup --yes --no-start --answers /etc/answers.toml"
+_WORDS = "setup --yes --no-start --answers /etc/answers.toml"
+SETUP = f"{sys.executable} -m tests.builders.deploy.local_mirror {_WORDS}"
+REAL_SETUP = f"{sys.executable} -m services.cli {_WORDS}"
 
 
 def make_certificate(name: str, host: str = "reviews.wharfe.example") -> str:

@@ -150,7 +150,8 @@ def test_a_destroyed_case_stays_unreadable_with_the_recovery_key(
     root = there.folder / "keys" / "root.key"
     (there.folder / "keys").mkdir(parents=True)
     command.recover_root(there.settings, place, secret_of(recovery), root)
-    command.restore(there.settings, place, recovery=secret_of(recovery))
+    how = ("--recovery", recovery, "--passphrase-file", tmp_path / "passphrase")
+    assert there.run("restore", *how, place, typed="destroyed\nPat\nSam\n").exit_code == 0
     assert there.reads("case-2", 0)
     with pytest.raises(LockgateError):
         there.reads("case-1", 0)

@@ -128,7 +128,7 @@ def test_a_destroyed_case_stays_unreadable(full: Installation, tmp_path: Path):
     with full.vault() as vault:
         vault.destroy_case("case-1", "per-a", "per-b")
     target = full.beside(tmp_path / "second")
-    assert target.run("restore", place).exit_code == 0
+    assert target.run("restore", place, typed="destroyed\nPat\nSam\n").exit_code == 0
     with pytest.raises(Refused):
         target.reads("case-1", 0)
     assert target.reads("case-2", 0)

@@ -11,8 +11,9 @@ import pytest
 from services.commands.setup import checks
 from services.commands.setup import command as set_up
 from services.commands.setup.answers import LIVE, gather_variables
+from services.commands.setup.mirror import ask_for_snapshot_days
 from shared.domain.errors import Invalid
-from tests.builders.deploy.layers import SETUP, make_certificate, run
+from tests.builders.deploy.layers import REAL_SETUP, SETUP, make_certificate, run
 
 STATE = "find /etc/lockgate /etc/nginx /etc/systemd/system -type f | sort | xargs sha256sum"
 SHELL = "deploy/systemd/shell.sh lockgate -c"
@@ -110,7 +111,7 @@ def test_going_live_asks_for_a_mirror_on_another_machine():
         return next(replies)
 
     found = gather_variables(LIVE, given, {}, reply)
-    for words in ("another machine", "every case is lost", "backup, snapshot and replication"):
+    for words in ("another machine", "every case is lost", "backup and replication"):
         assert words in asked[1]
     assert asked[2].startswith("That cannot be used.")
     assert found["LOCKGATE_KEYRING_MIRRORS"] == bucket
@@ -132,6 +133,47 @@ def test_the_mirror_is_asked_for_even_if_every_other_answer_is_given():
     [question] = asked
     assert "every case is lost" in question
     assert found["LOCKGATE_KEYRING_MIRRORS"] == "file:///srv/lockgate-mirror"
+
+
+def test_the_days_of_snapshots_are_proposed_but_never_assumed():
+    """Certificates will state them."""
+    replies = iter(["a month", "9999", ""])
+    assert ask_for_snapshot_days(lambda _question: next(replies), proposes=True) == "30"
+    assert ask_for_snapshot_days(lambda _question: "0", proposes=True) == "0"
+    with pytest.raises(Invalid, match="keyring_snapshot_days is missing"):
+        ask_for_snapshot_days(None, proposes=True)
+
+
+@pytest.mark.long
+def test_only_a_new_live_site_is_refused_without_a_mirror_elsewhere(made, root):
+    """Nothing is written for it. A site of 0.7.0 is set up again, and gets no snapshots."""
+    refused, again = root(f"""{made.replace(SETUP, f"! {REAL_SETUP} 2>&1")}
+        cat /etc/said; test ! -e /var/lib/lockgate; echo ---
+        {SETUP} > /dev/null
+        sed -i /snapshot_days/Id /etc/answers.toml /etc/lockgate/lockgate.env
+        {REAL_SETUP} > /dev/null; cat /etc/lockgate/lockgate.env
+    """).split("---\n")
+    assert "A new live site needs a mirror" in refused
+    assert "SNAPSHOT_DAYS" not in again
+
+
+@pytest.mark.long
+def test_setup_restores_an_older_snapshot_with_both_root_keys(made, root):
+    """It asks for certificates, and has two people answer for a tombstone."""
+    restore = f"{REAL_SETUP} --restore --root-key /etc/safe/root.key".replace(" --yes", "")
+    said = root(f"""{made}
+        {as_lockgate(f"-c {shlex.quote(ADD_CASE)}")}
+        cp -a /srv/lockgate-mirror /etc/snapshot; touch /etc/snapshot/cases/case-1/erased=
+        {as_lockgate("-m services.cli keys rotate-root")} 2>&1
+        {as_lockgate("-m services.cli backup make /srv/lockgate-backups")}
+        mkdir /etc/safe; cp /var/lib/lockgate/keys/root.key* /etc/safe
+        rm -r /var/lib/lockgate /srv/lockgate-mirror; cp -a /etc/snapshot /srv/lockgate-mirror
+        printf '\\ny\\nplanted\\nPat\\nSam\\n' | {restore}
+        {as_lockgate("-m services.cli keys status")}
+    """)
+    assert "destruction certificate that is later than the backup" in said
+    assert "Confirmed by Pat and Sam" in said
+    assert "is kept for snapshots until" in said
 
 
 @pytest.mark.long

@@ -28,7 +28,7 @@ from services.storage.domain.retention import (
 from services.storage.handlers.retention import lifecycle as retention
 from services.storage.sealing.custody import Step, no_step
 from services.storage.sealing.vault import StorageVault
-from services.storage.transparency.destruction_certificate import entry_of
+from services.storage.transparency.destruction_certificate import entry_of, read_last_expiry
 from shared.domain.access.policy import Target
 from shared.domain.errors import Conflict, Invalid, Unavailable
 from shared.ports.case_holds import CaseStanding, FindStanding
@@ -80,6 +80,16 @@ class CaseView:
     def sources_state(self) -> str:
         """As ``state``, for the source documents alone."""
         return _standing(self.sources)
+
+    @property
+    def final_on(self) -> date | None:
+        """The day on which the last snapshot with the case's keys expires, by its certificate."""
+        return _find_last_expiry(self.destruction)
+
+    @property
+    def sources_final_on(self) -> date | None:
+        """The same for its source documents alone."""
+        return _find_last_expiry(self.sources)
 
     @property
     def entry_index(self) -> int | None:
@@ -300,3 +310,9 @@ def _hold(case: str, uow: UnitOfWork) -> Hold | None:
     if not found:
         return None
     return Hold(found[0].actor, json.loads(found[0].body)["facts"].get("reason", ""), found[0].at)
+
+
+def _find_last_expiry(destruction: CaseDestruction | None) -> date | None:
+    if destruction is None or not destruction.certificate:
+        return None
+    return read_last_expiry(destruction.certificate)

@@ -2,7 +2,8 @@
 
 import json
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
+from functools import partial
 from hashlib import sha256
 from types import SimpleNamespace
 
@@ -16,9 +17,11 @@ from services.storage.domain.records import (
     ReleaseState,
 )
 from services.storage.handlers.retention.duplicates import on_duplicate_closed
+from services.storage.transparency.snapshot_periods import record_snapshot_days
 from services.storage.web.retention.desk import RetentionDesk
 from shared.crypto.receipts import verify_receipt
 from shared.domain.access.policy import Role
+from shared.domain.calendar import in_words
 from shared.domain.errors import Conflict, Invalid, LockgateError, Refused, Unavailable
 from shared.web.problems import problem_of, respond
 from tests.builders.storage.retention import PAGE, REFERENCE, A, B, desk_of, full
@@ -270,6 +273,22 @@ def test_a_keyring_that_does_not_answer_leaves_it_confirmed(full: Room):
 def site(full: Room) -> Site:
     """The service over that case."""
     return Site(full)
+
+
+def test_the_certificate_names_the_day_on_which_the_last_snapshot_expires(site: Site):
+    """In its file and on the page, by the longer period that was set until yesterday."""
+    room = site.room
+    for days in (30, 7):
+        room.vault.turns.write(partial(record_snapshot_days, days, log=room.log))
+    expiry = room.clock.now().date() + timedelta(days=31)
+    room.clock.advance(timedelta(days=1))
+    post(site.client(A), PAGE, "/cases/case-1/destruction", reason="erasure-ordered")
+    form = {"proposal": proposal_of(room), "reference": REFERENCE}
+    partner = site.client(B)
+    post(partner, PAGE, "/cases/case-1/destruction/confirm", **form)
+    signed = partner.get("/cases/case-1/destruction/certificate").data
+    assert verify_receipt(room.signing.public_key(), signed)["snapshots_expire_on"] == str(expiry)
+    assert f"is final from {in_words(expiry)}" in partner.get(PAGE).text
 
 
 def test_the_pages_lead_two_people_to_a_certificate(site: Site):
