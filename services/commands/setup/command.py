@@ -58,7 +58,7 @@ def set_up_site(
     with machine.holding_site(), machine.naming_file_errors():
         variables = _settle_answers(site, given, _read_earlier_answers(site), asks=asks)
         if site == LIVE:
-            variables |= _settle_mirror(variables, asks=asks, restores=restore is not None)
+            variables |= _settle_mirror(variables, given, asks=asks, restores=bool(restore))
         with machine.using_variables(variables) as settings:
             plan = plan_restore(site, settings, restore) if restore else None
             if plan is None:
@@ -136,10 +136,12 @@ def _settle_answers(
             return variables
 
 
-def _settle_mirror(variables: Mapping[str, str], *, asks: bool, restores: bool) -> dict[str, str]:
+def _settle_mirror(
+    variables: Mapping[str, str], given: Mapping[str, str], *, asks: bool, restores: bool
+) -> dict[str, str]:
     """Make sure that a new live site's keys leave its machine, and return how long snapshots last.
 
-    A restore asks too, because the answer may have been lost with the machine.
+    A restore without a file of answers asks too, because the answer was lost with the machine.
     """
     is_new = not restores and not checks.has_site(LIVE)
     if is_new:
@@ -147,7 +149,7 @@ def _settle_mirror(variables: Mapping[str, str], *, asks: bool, restores: bool) 
             checks.check_root_key(LIVE, settings)  # a site that has lost its data is not new
             require_mirror_elsewhere(settings, asks=asks)
     name = variable("keyring_snapshot_days")
-    if variables.get(name) or not (is_new or (restores and asks)):
+    if variables.get(name) or not (is_new or (restores and asks and not given)):
         return {}
     return {name: ask_for_snapshot_days(_ask if asks else None, proposes=is_new)}
 

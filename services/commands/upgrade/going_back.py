@@ -51,7 +51,8 @@ def go_back(*, asks: bool) -> None:
         if settings.under_data(MARK).exists():
             say("Restoring the backup")
             machine.stop_site()  # a reboot may have started the nightly jobs
-            restore = '.venv/bin/lockgate restore --backup "$0" "$BACKUPS"'
+            # Nobody would see its questions. The keyring is live, so it needs no certificates.
+            restore = 'echo | .venv/bin/lockgate restore --backup "$0" "$BACKUPS"'
             say(machine.run_as_site(home, restore, way_back.backup).rstrip())
         machine.start_site(settings)
     version = releases.format_version(releases.read_version(former))

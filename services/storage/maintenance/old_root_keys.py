@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import UTC, date
 
 from services.storage.domain.records import Job, JobKind, JobState, LogLeaf
+from services.storage.maintenance import jobs
 from services.storage.sealing.custody import Custody
 from services.storage.transparency.snapshot_periods import find_last_expiry
 from shared.ports.unit_of_work import UnitOfWork
@@ -20,12 +21,10 @@ class KeptRoot:
 
 def find_kept_root(uow: UnitOfWork) -> KeptRoot | None:
     """Return the latest rotation of the root key, if it has kept the old key for snapshots."""
-    latest = uow.find(
-        Job, kind=JobKind.ROTATE_ROOT, order_by="started_at", descending=True, limit=1
-    )
-    if not latest or uow.find(Job, kind=JobKind.ROTATE_ROOT, state=JobState.RUNNING):
+    rotations = [job for job in jobs.listed(uow) if job.kind is JobKind.ROTATE_ROOT]
+    if not rotations or any(job.state is JobState.RUNNING for job in rotations):
         return None
-    job = latest[0]
+    job = rotations[0]
     if job.failed or job.finished_at is None or uow.find(LogLeaf, entry=_name_entry(job)):
         return None
     until = find_last_expiry(job.finished_at, uow)

@@ -1,7 +1,5 @@
 """The old root key outlives a rotation for as long as a snapshot of the mirror needs it."""
 
-from datetime import timedelta
-
 import pytest
 
 from services.storage.domain.records import JobKind
@@ -37,7 +35,7 @@ def rotate(room: Room) -> bytes:
 
 def opens_after(room: Room, days: int, wrapped: bytes) -> bool:
     """Let days pass, and return whether the root key that wraps this is still there."""
-    room.clock.advance(timedelta(days=days))
+    room.clock.move(days=days)
     retire_kept_roots(room.vault)
     try:
         room.keys.unwrap(wrapped, b"snapshot")
@@ -58,7 +56,7 @@ def test_the_old_key_goes_when_its_snapshots_have_expired(room, lowered_to):
 def test_a_second_rotation_keeps_its_own_old_key(room):
     """The first rotation's day does not take it."""
     rotate(room)
-    room.clock.advance(timedelta(days=20))
+    room.clock.move(days=20)
     second = rotate(room)
     assert opens_after(room, 15, second)
     assert not opens_after(room, 16, second)

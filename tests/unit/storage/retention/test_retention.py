@@ -281,7 +281,7 @@ def test_the_certificate_names_the_day_on_which_the_last_snapshot_expires(site: 
     for days in (30, 7):
         room.vault.turns.write(partial(record_snapshot_days, days, log=room.log))
     expiry = room.clock.now().date() + timedelta(days=31)
-    room.clock.advance(timedelta(days=1))
+    room.clock.move(days=1)
     post(site.client(A), PAGE, "/cases/case-1/destruction", reason="erasure-ordered")
     form = {"proposal": proposal_of(room), "reference": REFERENCE}
     partner = site.client(B)
