@@ -21,7 +21,6 @@ from services.storage.transparency.snapshot_periods import record_snapshot_days
 from services.storage.web.retention.desk import RetentionDesk
 from shared.crypto.receipts import verify_receipt
 from shared.domain.access.policy import Role
-from shared.domain.calendar import in_words
 from shared.domain.errors import Conflict, Invalid, LockgateError, Refused, Unavailable
 from shared.web.problems import problem_of, respond
 from tests.builders.storage.retention import PAGE, REFERENCE, A, B, desk_of, full
@@ -288,7 +287,7 @@ def test_the_certificate_names_the_day_on_which_the_last_snapshot_expires(site: 
     post(partner, PAGE, "/cases/case-1/destruction/confirm", **form)
     signed = partner.get("/cases/case-1/destruction/certificate").data
     assert verify_receipt(room.signing.public_key(), signed)["snapshots_expire_on"] == str(expiry)
-    assert f"is final from {in_words(expiry)}" in partner.get(PAGE).text
+    assert f"is final from {expiry:%-d %B %Y}" in partner.get(PAGE).text
 
 
 def test_the_pages_lead_two_people_to_a_certificate(site: Site):
