@@ -18,7 +18,9 @@ from dataclasses import replace
 from hmac import compare_digest
 
 from shared.adapters.keyring import record as layout
+from shared.adapters.keyring.outages import WatchedCopy
 from shared.adapters.keyring.record import Entry
+from shared.adapters.keyring.snapshot_bucket import PROBES, SnapshotBucket
 from shared.adapters.keyring.stores import ErasableBlobs
 from shared.domain.errors import Corrupt, Invalid, Refused, Unavailable
 from shared.ports.blobs import purge, unreadable
@@ -142,6 +144,17 @@ class BlobKeyring:
         """Every case with a tombstone in a copy that answers."""
         return frozenset(_graves(self._places(layout.CASES)))
 
+    def find_unerased(self) -> frozenset[str]:
+        """Every case with both a tombstone and a key in the copies that answer."""
+        places = self._places(layout.CASES)
+        return frozenset(_graves(places) & {case for case, key_id in places if key_id})
+
+    def remove_tombstone(self, case: str) -> None:
+        """Take a planted tombstone out of every copy; see the port."""
+        for name, store in self._stores.items():
+            with _needing_copy(name):
+                store.erase(layout.tombstone_place(case))
+
     def ids(self, case: str) -> tuple[str, ...]:
         """The ids of a case's keys in the copies that answer, in order; none once erased."""
         places = self._places(layout.case_folder(case))
@@ -188,9 +201,10 @@ class BlobKeyring:
         """List, write and delete where the keys lie: a read-only or full copy can be listed."""
         self._check_answers(name)
         # Each probe has its own name, because several processes may ask at once.
-        place = f"{layout.CASES}probe-{secrets.token_hex(8)}"
-        self._stores[name].put(place, [b"probe"])
-        purge(self._stores[name], place)
+        store = self._stores[name]
+        place = f"{_find_probe_folder(store)}probe-{secrets.token_hex(8)}"
+        store.put(place, [b"probe"])
+        purge(store, place)
 
     def _check_answers(self, name: str) -> None:
         """Raise Unavailable for a copy that cannot be listed, or is a mirror that is new."""
@@ -339,6 +353,11 @@ class BlobKeyring:
 
 def _graves(places: set[tuple[str, str]]) -> set[str]:
     return {case for case, key_id in places if not key_id}
+
+
+def _find_probe_folder(copy: ErasableBlobs) -> str:
+    store = copy.store if isinstance(copy, WatchedCopy) else copy
+    return PROBES if isinstance(store, SnapshotBucket) else layout.CASES
 
 
 @contextmanager

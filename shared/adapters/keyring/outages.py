@@ -44,7 +44,7 @@ class WatchedCopy:
         now: Callable[[], float] = time.monotonic,
     ) -> None:
         """``copies`` are all the keyring's copies, including this one."""
-        self._store, self._copies, self._now = store, copies, now
+        self.store, self._copies, self._now = store, copies, now
         self._outage: _Outage | None = None
         self._trying = threading.Lock()
 
@@ -55,19 +55,19 @@ class WatchedCopy:
 
     def size(self, key: str) -> int:
         """As the store's."""
-        return self._read(partial(self._store.size, key))
+        return self._read(partial(self.store.size, key))
 
     def read(self, key: str, offset: int = 0, length: int | None = None) -> bytes:
         """As the store's."""
-        return self._read(partial(self._store.read, key, offset, length))
+        return self._read(partial(self.store.read, key, offset, length))
 
     def stream(self, key: str, chunk_size: int = 1 << 20) -> Iterator[bytes]:
         """As the store's."""
-        yield from self._read_each(self._store.stream(key, chunk_size))
+        yield from self._read_each(self.store.stream(key, chunk_size))
 
     def keys(self, prefix: str = "") -> Iterator[BlobInfo]:
         """As the store's. A long listing may take any time, as long as it keeps moving."""
-        yield from self._read_each(self._store.keys(prefix))
+        yield from self._read_each(self.store.keys(prefix))
 
     def put(self, key: str, chunks: Iterable[bytes]) -> int:
         """As the store's."""
@@ -114,14 +114,14 @@ class WatchedCopy:
         """Return the store, or raise its last error while it is left alone."""
         outage = self._outage
         if outage is None or not self._has_stand_in():
-            return self._store
+            return self.store
         if self._now() - outage.since >= REST and self._trying.acquire(blocking=False):
             with suppress(Unavailable):  # the try goes on, and records how it ends
                 _wait_for(self._try_again, _PATIENCE_AFTER_REST)
         if self._outage is not None:
             error = outage.error
             raise Unavailable(error.code, error.message, **error.facts) from error
-        return self._store
+        return self.store
 
     def _has_stand_in(self) -> bool:
         """With every copy away, no case could be read for a minute after a short break."""
@@ -130,7 +130,7 @@ class WatchedCopy:
     def _try_again(self) -> None:
         try:
             # A new name each time, so that no cache can answer for the server.
-            self._store.size(f"{CASES}probe-{secrets.token_hex(8)}")
+            self.store.size(f"{CASES}probe-{secrets.token_hex(8)}")
         except Invalid:
             self._outage = None  # it answered that there is no such blob
         except Unavailable as error:

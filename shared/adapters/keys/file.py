@@ -12,7 +12,7 @@ import os
 import secrets
 import stat
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
@@ -41,10 +41,12 @@ class FileKeys:
     looks at the file before each wrap, and again for a root key it does not know.
     """
 
-    def __init__(self, root: bytes, files: RootFiles | None = None) -> None:
+    def __init__(
+        self, root: bytes, files: RootFiles | None = None, *, older: Sequence[bytes] = ()
+    ) -> None:
         self._files = files
         self._lock = threading.Lock()
-        self._roots = {roots.root_key_id(root): root}
+        self._roots = {roots.root_key_id(key): key for key in (*older, root)}
         self._root_id = roots.root_key_id(root)
 
     @classmethod
@@ -214,18 +216,14 @@ class RootFiles:
         return file.with_name(file.name.replace(self._path.name, f"{self._path.name}.next", 1))
 
     def _list_staged(self) -> list[Path]:
-        return self._list_beside(".next*")
+        return _list_beside(self._path, ".next*")
 
     def _drop_staged(self) -> None:
         for file in self._list_staged():
             file.unlink()
 
     def _older(self) -> list[Path]:
-        return self._list_beside(".root-*")
-
-    def _list_beside(self, ending: str) -> list[Path]:
-        with data_folder():
-            return list_matches(self._path.parent, f"{self._path.name}{ending}")
+        return list_older_files(self._path)
 
     def _protect(self, root: bytes) -> bytes:
         return roots.protect_root(root, self._passphrase, cost=self._cost)
@@ -252,6 +250,16 @@ class RootFiles:
                 f"A key file cannot be changed. {advice(error)}",
                 errno=error.errno,
             ) from error
+
+
+def list_older_files(current: Path) -> list[Path]:
+    """Return the files of the older root keys that lie beside the current one's."""
+    return _list_beside(current, ".root-*")
+
+
+def _list_beside(current: Path, ending: str) -> list[Path]:
+    with data_folder():
+        return list_matches(current.parent, f"{current.name}{ending}")
 
 
 def _overwrite(file: Path) -> None:
