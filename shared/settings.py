@@ -16,6 +16,7 @@ from urllib.parse import urlsplit
 
 from environs import Env, EnvError
 
+from shared.domain.email_addresses import straighten
 from shared.domain.errors import Invalid
 
 PREFIX = "LOCKGATE_"
@@ -492,6 +493,10 @@ def _text(default: str) -> Callable[[Env, str], str]:
     return lambda env, name: str(env.str(name, default))
 
 
+def _email(default: str) -> Callable[[Env, str], str]:
+    return lambda env, name: straighten(env.str(name, default))
+
+
 def _file(env: Env, name: str) -> Path | None:
     value: str = env.str(name, "")
     return Path(value) if value else None
@@ -575,7 +580,7 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "keyring_secret_key_file": _file,
     "mail_url": _url(""),
     "mail_password_file": _file,
-    "mail_from": _text("lockgate@localhost"),
+    "mail_from": _email("lockgate@localhost"),
     "clamd_url": _url(""),
     "panel_url": _url("", required_host=True),
     "panel_key_file": _file,
@@ -623,10 +628,10 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "notify_url": _url("", required_host=True),
     "notify_template": _text(""),
     "notify_key_file": _file,
-    "panel_mailbox": _text(""),
-    "dfe_mailbox": _text(""),
-    "ofsted_mailbox": _text(""),
-    "nspcc_mailbox": _text(""),
+    "panel_mailbox": _email(""),
+    "dfe_mailbox": _email(""),
+    "ofsted_mailbox": _email(""),
+    "nspcc_mailbox": _email(""),
     "panel_certificate_file": _file,
     "panel_mail_megabytes": _bounded(_MAIL_MEGABYTES, _MOST_MAIL_MEGABYTES),
     "rehearsal": _flag(default=False),

@@ -33,7 +33,6 @@ from shared.adapters.keys.file import FileKeys, RootFiles, read_passphrase
 from shared.adapters.keys.pkcs11 import ModuleKeys, ModulePlace
 from shared.adapters.keys.transit import TransitKeys, TransitPlace
 from shared.adapters.mail.folder import FolderMail
-from shared.adapters.mail.message import is_address
 from shared.adapters.mail.microsoft_token import MailToken
 from shared.adapters.mail.none import NO_MAIL, DiscardedMail
 from shared.adapters.mail.smime import read_certificate
@@ -41,6 +40,7 @@ from shared.adapters.mail.smtp import SmtpMail, smtp_place
 from shared.adapters.scanner_clamd import ClamdScanner, clamd_address
 from shared.adapters.scanner_none import NoScanner
 from shared.adapters.spans_otlp import OtlpSpans
+from shared.domain.email_addresses import is_address
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.loopback import is_loopback
 from shared.domain.organisations.bodies import Body
@@ -364,7 +364,9 @@ def find_mail_folder(settings: Settings) -> Path | None:
 
 
 def open_mail(settings: Settings, clock: Clock) -> MailSender:
-    """Where e-mail goes: a folder or the next hop."""
+    """Where e-mail goes: a folder or the next hop. Raises Invalid ``setting-invalid``."""
+    if settings.mail_url != NO_MAIL and not is_address(settings.mail_from):
+        raise Invalid("setting-invalid", "LOCKGATE_MAIL_FROM must be one email address.")
     folder = find_mail_folder(settings)
     if folder is not None:
         return FolderMail(folder, settings.mail_from, clock)

@@ -194,3 +194,12 @@ def test_a_certificate_that_is_not_trusted_is_named(certificate):
     with relay(certificate=certificate) as server:
         found = doctor(server, mail_url=f"smtp+starttls://127.0.0.1:{server.port}")
     assert (found.verdict, "[mail-certificate]" in found.finding) == (BROKEN, True)
+
+
+@pytest.mark.parametrize(("offers_dsn", "options"), [(True, ["RET=HDRS"]), (False, [])])
+def test_a_bounce_is_asked_to_hold_only_the_headers(clock, offers_dsn, options):
+    """A server that does not offer the option would refuse the message for it."""
+    with relay() as server:
+        server.offers_dsn = offers_dsn
+        plain(server, clock).send(MAIL)
+    assert (server.mail_options, len(server.received)) == (options, 1)

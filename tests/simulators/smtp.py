@@ -31,11 +31,18 @@ class Relay:
     delays: dict[str, float] = field(default_factory=dict)
     commands: list[str] = field(default_factory=list)
     received: list[bytes] = field(default_factory=list)
+    offers_dsn: bool = False
+    mail_options: list[str] = field(default_factory=list)
 
     async def _told(self, command: str) -> str | None:
         self.commands.append(command)
         await asyncio.sleep(self.delays.get(command, 0))
         return self.answers.get(command)
+
+    async def handle_EHLO(self, server, session, envelope, hostname, answers):  # noqa: N802
+        """List what the server can do."""
+        session.host_name = hostname
+        return [answers[0], *["250-DSN"] * self.offers_dsn, *answers[1:]]
 
     async def handle_MAIL(self, server, session, envelope, address, options):  # noqa: N802
         """Take or refuse a sender."""
@@ -83,6 +90,13 @@ class Relay:
 
 class _Server(SMTP):
     line_length_limit = 12288  # what RFC 4954 asks a server to allow for a line of AUTH
+
+    def _getparams(self, params):
+        """Take the option of DSN, which aiosmtpd lacks, if that was offered."""
+        found = super()._getparams(params)
+        if found and self.event_handler.offers_dsn and "RET" in found:
+            self.event_handler.mail_options.append(f"RET={found.pop('RET')}")
+        return found
 
 
 class _Controller(Controller):

@@ -6,10 +6,10 @@ from contextlib import contextmanager
 from services.hosting import standalone
 from services.hosting.composition import compose_site, read_panel, system_clock
 from services.hosting.embedded import alone, panel_receiver
-from services.intake.people.domain import OPERATOR, index_form
+from services.intake.people.domain import OPERATOR
 from services.intake.people.handlers import directory
+from services.intake.people.handlers.addresses import find_person
 from services.intake.people.ports import Desk
-from services.intake.people.records import Person
 from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid
 from shared.settings import Settings
@@ -52,11 +52,11 @@ def reset_link(settings: Settings, email: str) -> str:
 def reset_secret(people: Desk, email: str) -> str:
     """Its secret; raises Invalid ``person-missing``, Conflict ``person-inactive``."""
     with people.uow_factory() as uow:
-        found = uow.find(Person, email_index=people.key.digest("email", index_form(email)))
-        if not found:
+        person = find_person(email, uow, people.key)
+        if person is None:
             raise Invalid("person-missing", "Nobody signs in with this address. Look under People.")
         secret = directory.invite(
-            found[0].id,
+            person.id,
             uow=uow,
             key=people.key,
             clock=people.clock,

@@ -9,6 +9,7 @@ from pathlib import Path
 from services.commands.doctor import identity_provider, machine, name_model, notify, recovery
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check, tried
 from services.hosting.statements import load_statements
+from shared.domain.email_addresses import is_address
 from shared.domain.errors import Invalid
 from shared.runtime.compose import is_live
 from shared.settings import Settings, variable
@@ -102,8 +103,8 @@ def _check_given(settings: Settings, setting: str, harm: str, verdict: str = ATT
 
 def _check_address(settings: Settings, setting: str, name: str, harm: str, verdict: str) -> Check:
     address = getattr(settings, setting)
-    domain = address.rpartition("@")[2].rstrip("> ").lower()
-    if "@" in address and not f".{domain}".endswith(_RESERVED):
+    domain = address.rpartition("@")[2].lower()
+    if is_address(address) and not f".{domain}".endswith(_RESERVED):
         return Check(name, OK, address)
     found = f"{address} is not a real address" if address else "none is set"
     return Check(name, verdict, f"{found}; {harm}", f"set {variable(setting)}")

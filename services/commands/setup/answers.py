@@ -8,8 +8,8 @@ from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from services.commands.setup.mirror import ask_for_mirror
-from shared.adapters.mail.message import is_address
 from shared.adapters.mail.none import NO_MAIL
+from shared.domain.email_addresses import is_persons_address, straighten
 from shared.domain.errors import Invalid
 from shared.settings import _HIGHEST_PORT, Settings, variable
 
@@ -36,6 +36,10 @@ def _is_site_address(url: str) -> bool:
     return found is not None and 0 < int(found[1] or 443) <= _HIGHEST_PORT
 
 
+def _is_email(address: str) -> bool:
+    return is_persons_address(straighten(address))
+
+
 def _names_relay(url: str) -> bool:
     return url.startswith("smtp") and bool(urlsplit(url).hostname)
 
@@ -56,10 +60,10 @@ _QUESTIONS = {
         _names_relay,
         in_pilot=False,
     ),
-    "mail_from": _Question("The address that mail comes from", is_address, in_pilot=False),
-    "panel_mailbox": _Question("The Panel's mailbox", is_address, in_pilot=False),
+    "mail_from": _Question("The address that mail comes from", _is_email, in_pilot=False),
+    "panel_mailbox": _Question("The Panel's mailbox", _is_email, in_pilot=False),
     "administrator_name": _Question("The first administrator's name"),
-    "administrator_email": _Question("Their email address", is_address),
+    "administrator_email": _Question("Their email address", _is_email),
 }
 
 

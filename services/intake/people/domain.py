@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from services.intake.people.records import ApiToken, CaseMembership, Invitation, Person, Session
 from shared.domain.access.policy import TABLE, Action, Role, Scope, Subject, Target, allows
 from shared.domain.copies.audience import Audience, AudienceKind
+from shared.domain.email_addresses import is_persons_address, straighten
 from shared.domain.errors import Conflict, Invalid
 from shared.text.words import split_words
 
@@ -52,14 +53,13 @@ TOKEN_SCOPES = tuple(
 )
 """What an agency's system can be allowed: what its officer may do, except making tokens."""
 
-_EMAIL = re.compile(r"[^@:\s\x00-\x1f]{1,64}@[A-Za-z0-9](?:[A-Za-z0-9.-]{0,250}[A-Za-z0-9])")
 _NEVER = ("lockgate", "password", "safeguarding", "qwertyuiop", "123456789", "letmein")
 
 
 def clean_email(text: str) -> str:
-    """The address without white space around it; raises Invalid ``email``."""
-    found = text.strip()
-    if not _EMAIL.fullmatch(found) or "." not in found.rpartition("@")[2]:
+    """The address as it is stored and sent to; raises Invalid ``email``."""
+    found = straighten(text.strip())
+    if not is_persons_address(found):
         raise Invalid(
             "email", "Enter an email address in the correct format, like name@example.com"
         )
@@ -67,8 +67,8 @@ def clean_email(text: str) -> str:
 
 
 def index_form(email: str) -> str:
-    """The form under which an address is looked up: case and white space do not count."""
-    return email.strip().casefold()
+    """The form under which an address is compared: case, spaces and curls do not count."""
+    return straighten(email.strip()).casefold()
 
 
 def clean_name(text: str) -> str:

@@ -2,28 +2,22 @@
 
 import re
 from datetime import datetime
-from email.errors import HeaderParseError
 from email.headerregistry import Address
 from email.message import EmailMessage, MIMEPart
 from email.policy import SMTP
 from email.utils import format_datetime
 
 from shared.adapters.mail.smime import set_enveloped
+from shared.domain.email_addresses import is_address, straighten
 from shared.domain.errors import Invalid
 from shared.ports.mail import Mail
 
-_ADDRESS = re.compile(r"\A[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9.-]{1,190}\Z")
 _ID = re.compile(r"\A[A-Za-z0-9][A-Za-z0-9._-]{0,119}\Z")
-
-
-def is_address(untrusted: str) -> bool:
-    """Whether mail can be sent to it."""
-    return bool(_ADDRESS.match(untrusted))
 
 
 def check_mail(mail: Mail) -> None:
     """Raises Invalid ``mail-address``, ``mail-id`` or ``mail-subject``."""
-    if not is_address(mail.to):
+    if not is_address(straighten(mail.to)):
         raise Invalid("mail-address", "This is not an email address that mail can be sent to.")
     if not _ID.match(mail.id):
         raise Invalid("mail-id", "An email needs a plain id.")
@@ -37,26 +31,19 @@ def compose(mail: Mail, sender: str, now: datetime) -> EmailMessage:
     domain = sender.rpartition("@")[2]
     message = EmailMessage(policy=SMTP)
     message["From"] = Address("Lockgate", addr_spec=sender)
-    message["To"] = Address(addr_spec=mail.to)
+    message["To"] = Address(addr_spec=straighten(mail.to))
     message["Subject"] = mail.subject
     message["Date"] = format_datetime(now)
     message["Message-ID"] = f"<{mail.id}@{domain}>"
     message["Auto-Submitted"] = "auto-generated"
-    if answered := [Address(addr_spec=one) for one in mail.reply_to if _takes_answers(one)]:
-        message["Reply-To"] = answered
+    # A wrong address to answer to must not keep a message from leaving.
+    if answered := list(filter(is_address, map(straighten, mail.reply_to))):
+        message["Reply-To"] = [Address(addr_spec=address) for address in answered]
     if mail.encrypt_to:
         set_enveloped(message, _filled(MIMEPart(policy=SMTP), mail), mail.encrypt_to)
     else:
         _filled(message, mail)
     return message
-
-
-def _takes_answers(untrusted: str) -> bool:
-    """A wrong address to answer to must not keep a message from leaving."""
-    try:
-        return is_address(untrusted) and bool(Address(addr_spec=untrusted))
-    except ValueError, HeaderParseError:
-        return False
 
 
 def _filled(part: MIMEPart, mail: Mail) -> MIMEPart:

@@ -19,6 +19,7 @@ from shared.adapters.mail.message import compose
 from shared.adapters.mail.smtp_auth import present_token, sign_in_by_password, sign_in_by_token
 from shared.adapters.mail.smtp_errors import smtp_error, smtp_errors
 from shared.adapters.tls import make_tls_context
+from shared.domain.email_addresses import straighten
 from shared.domain.errors import Invalid
 from shared.ports.clock import Clock
 from shared.ports.mail import Mail
@@ -98,7 +99,9 @@ class SmtpMail:
         message = compose(mail, self._sender, self._clock.now())
         with smtp_errors(), self._connected(confidential=mail.confidential) as connection:
             connection.data_seconds = self._data_seconds
-            connection.send_message(message, from_addr=self._sender, to_addrs=[mail.to])
+            # RFC 3461, 4.3. Otherwise a bounce may carry a pack or a link to the sender's mailbox.
+            options = ["RET=HDRS"] if connection.has_extn("dsn") else []
+            connection.send_message(message, self._sender, [straighten(mail.to)], options)
 
     def greet(self, to: str = "", *, confidential: bool = False) -> None:
         """Go as far as RCPT, to ``to`` or the sender's own address, and leave without a message.

@@ -3,15 +3,18 @@
 import json
 from collections.abc import Collection
 from dataclasses import asdict, dataclass, replace
+from itertools import chain
 
 from services.intake.people import domain
 from services.intake.people.guest import clean_mobile
 from services.intake.people.handlers import directory
+from services.intake.people.handlers.addresses import list_indexes
 from services.intake.people.handlers.guest_links import Details
 from services.intake.people.handlers.signing_in.sign_in import DIRECTORY
 from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, AgencyContact, Person
 from shared.domain.access.policy import Role
+from shared.domain.email_addresses import is_persons_address, straighten
 from shared.domain.ids import new_id
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Facts, LogEntry
@@ -28,8 +31,15 @@ class Contact:
     account: Person | None
 
     @property
+    def can_be_emailed(self) -> bool:
+        """False for an address that only an earlier release would have accepted."""
+        return is_persons_address(straighten(self.who.email))
+
+    @property
     def needs_link(self) -> bool:
-        """False for the agency's own records officer, and for anybody who was shut out."""
+        """False for the agency's own records officer, anybody shut out, and a wrong address."""
+        if not self.can_be_emailed:
+            return False
         if self.account is None:
             return True
         own = self.account.agency == self.record.agency
@@ -43,12 +53,14 @@ def list_contacts(
     records = uow.find(AgencyContact, agency=tuple(agencies), order_by="saved_at")
     sealed = [one.sealed_details for one in records]
     opened = desk.vault.open_values(DIRECTORY, _PURPOSE, sealed) if sealed else []
-    people = uow.find(Person, email_index=tuple(one.email_index for one in records))
-    accounts = {one.email_index: one for one in people}
+    details = [Details(**json.loads(text)) for text in opened]
+    indexes = [list_indexes(who.email, desk.key) for who in details]
+    people = uow.find(Person, email_index=tuple(chain.from_iterable(indexes)))
+    accounts = {person.email_index: person for person in people}
     found: dict[str, list[Contact]] = {agency: [] for agency in agencies}
-    for one, details in zip(records, opened, strict=True):
-        who = Details(**json.loads(details))
-        found[one.agency].append(Contact(one, who, accounts.get(one.email_index)))
+    for record, who, spellings in zip(records, details, indexes, strict=True):
+        account = next((accounts[index] for index in spellings if index in accounts), None)
+        found[record.agency].append(Contact(record, who, account))
     return found
 
 
@@ -69,8 +81,9 @@ def save_contact(agency: str, who: Details, *, by: str, uow: UnitOfWork, desk: D
     who = clean_contact(who)
     index = desk.key.digest("email", domain.index_form(who.email))
     for old in list_contacts([agency], uow, desk)[agency]:
-        if old.record.email_index == index:
-            who = Details(who.name or old.who.name, old.who.email, who.mobile or old.who.mobile)
+        if domain.index_form(old.who.email) == domain.index_form(who.email):
+            email = straighten(old.who.email)
+            who = Details(who.name or old.who.name, email, who.mobile or old.who.mobile)
             if who == old.who:
                 return False
             remove_contact(old.record, by=by, uow=uow, desk=desk)

@@ -10,6 +10,7 @@ from services.intake.notices import send_notice
 from services.intake.people import domain
 from services.intake.people.handlers import directory
 from services.intake.people.handlers.account_changes import agreements, changes, links
+from services.intake.people.handlers.addresses import find_person
 from services.intake.people.handlers.directory import PersonView
 from services.intake.people.hashing import fresh_secret
 from services.intake.people.ports import Desk
@@ -68,8 +69,8 @@ def add(
 
 def find_account(email: str, uow: UnitOfWork, desk: Desk) -> str:
     """The id of whoever has this address, or nothing; raises Invalid ``email``."""
-    index = desk.key.digest("email", domain.index_form(domain.clean_email(email)))
-    return next((one.id for one in uow.find(Person, email_index=index)), "")
+    person = find_person(domain.clean_email(email), uow, desk.key)
+    return person.id if person else ""
 
 
 def invite_newcomer(

@@ -12,6 +12,7 @@ from services.intake.people import domain
 from services.intake.people.guest import Guest
 from services.intake.people.handlers import api_tokens, guests, reviewer_tokens, team_leavers
 from services.intake.people.handlers.account_changes import agreements, changes, links
+from services.intake.people.handlers.addresses import check_is_free
 from services.intake.people.handlers.reviewer_tokens import Ending
 from services.intake.people.handlers.signing_in import sessions, throttle
 from services.intake.people.handlers.signing_in.sign_in import DIRECTORY
@@ -124,6 +125,7 @@ def add_person(
     contact = _seal_contact(person, known_as, address, vault, by="intake")
     if agency:
         uow.get(Agency, agency)
+    check_is_free(address, uow, key)
     uow.add(person)
     sessions.announce(person, uow)
     _announce_contact(person, contact, uow)
@@ -151,6 +153,7 @@ def change_contact(
     """
     address, known_as = domain.clean_email(email), domain.clean_name(name)
     person = _account(person_id, uow)
+    check_is_free(address, uow, key, owner=person.id)
     was = view(person, vault)
     sealed_name, sealed_email = sealed(known_as, address, vault)
     changed = replace(

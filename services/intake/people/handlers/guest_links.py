@@ -14,6 +14,7 @@ from services.intake.people.hashing import fresh_secret
 from services.intake.people.ports import Desk
 from services.intake.people.records import Change, Person
 from shared.domain.access.policy import Role
+from shared.domain.email_addresses import straighten
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.unit_of_work import UnitOfWork
@@ -148,7 +149,7 @@ def mobile_of(guest: Guest, vault: Vault) -> str:
 def _refuse_twin(who: Details, case: str, request: str, uow: UnitOfWork, desk: Desk) -> None:
     """A form sent twice must not leave a second link that stopping the first would miss."""
     present = [one.id for one in uow.find(Guest, case=case, request=request, revoked_at=None)]
-    typed = (domain.clean_name(who.name), who.email)
+    typed = (domain.clean_name(who.name), straighten(who.email))
     if typed in {(p.name, p.email) for p in directory.see_some(present, uow=uow, vault=desk.vault)}:
         raise Invalid("name", "This person has a link already. See People on this case")
 

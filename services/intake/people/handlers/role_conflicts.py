@@ -9,6 +9,7 @@ from itertools import combinations
 from services.intake.people import domain
 from services.intake.people.handlers import directory
 from shared.domain.access.policy import Role
+from shared.domain.email_addresses import straighten
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
@@ -28,7 +29,7 @@ class RoleConflict:
 
 def check_addresses_in(text: str, case: str, role: str, uow: UnitOfWork, vault: Vault) -> None:
     """Raise Conflict ``role-conflict`` if the roles at an address in the text rule this one out."""
-    addresses = set(map(domain.index_form, _ADDRESS.findall(text)))
+    addresses = set(map(domain.index_form, _ADDRESS.findall(straighten(text))))
     holdings = directory.list_holdings([case], uow)
     people = directory.see_some({held.person for held in holdings}, uow=uow, vault=vault)
     addressed = {person.id for person in people if domain.index_form(person.email) in addresses}

@@ -17,6 +17,7 @@ from services.intake.people.domain import (
     index_form,
     network_of,
 )
+from services.intake.people.handlers.addresses import find_person
 from services.intake.people.handlers.signing_in import sessions, throttle
 from services.intake.people.handlers.signing_in.sessions import SignedIn
 from services.intake.people.hashing import DirectoryKey, Passwords, same
@@ -80,11 +81,10 @@ def check_password(
     """
     index = key.digest("email", index_form(untrusted_email))
     with uow_factory() as uow:
-        found = uow.find(Person, email_index=index)
-        device = _device(uow, found[0].id if found else "", untrusted_device, key)
+        person = find_person(untrusted_email, uow, key)
+        device = _device(uow, person.id if person else "", untrusted_device, key)
     buckets = _password_buckets(index, device, address, key)
     mark = throttle.reserve(buckets, uow_factory, clock)
-    person = found[0] if found else None
     fits = passwords.fits(person.password_hash if person else "", untrusted_password)
     if person is None or not fits or not person.active:
         raise Refused("sign-in-failed", "Check your email address and password.")

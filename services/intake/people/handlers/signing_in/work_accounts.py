@@ -14,8 +14,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from services.intake.people.domain import index_form
 from services.intake.people.handlers.account_changes import agreements, changes, links
+from services.intake.people.handlers.addresses import list_indexes
 from services.intake.people.handlers.signing_in import sessions, sign_in
 from services.intake.people.handlers.signing_in.sessions import SignedIn
 from services.intake.people.hashing import fresh_secret
@@ -133,7 +133,7 @@ def _by_address(who: Authenticated, uow: UnitOfWork, desk: Desk) -> Person:
             "Your employer has not confirmed the email address of your work account. Ask your IT "
             "team, or sign in with a password.",
         )
-    return _staff(uow, email_index=desk.key.digest("email", index_form(who.email)))
+    return _staff(uow, email_index=list_indexes(who.email, desk.key))
 
 
 def _staff(uow: UnitOfWork, **equals: Any) -> Person:
