@@ -368,6 +368,12 @@ class Settings:
     """The application id with which Lockgate fetches the token."""
     mail_client_secret_file: Path | None = None
     """The file that holds that application's client secret."""
+    backup_days: int = 0
+    """How many days of backups ``lockgate backup nightly`` keeps when it
+    [prunes](runbooks/restore.md#backups). Setup gives a new site ``30``.
+
+    Default: ``0``, so nothing is pruned.
+    """
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""
@@ -431,6 +437,11 @@ def is_credential(path: Path) -> bool:
     """Whether systemd handed the file to this process, for its user alone (``LoadCredential``)."""
     folder = os.environ.get("CREDENTIALS_DIRECTORY", "")
     return bool(folder) and path.parent == Path(folder)
+
+
+def read_variables(names: Iterable[str]) -> dict[str, str]:
+    """Return those of the variables that this process was given, as they were written."""
+    return {name: os.environ[name] for name in names if name in os.environ}
 
 
 def list_unknown_variables(names: Iterable[str]) -> list[str]:
@@ -574,6 +585,7 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "keys_secret_file": _file,
     "root_passphrase_file": _file,
     "backup_recovery_key_file": _file,
+    "backup_days": _count,
     "keyring_url": _url(""),
     "keyring_mirrors": _urls,
     "keyring_access_key": _text(""),

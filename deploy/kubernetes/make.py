@@ -375,8 +375,8 @@ def operator() -> list[Manifest]:
     }
     return [
         manifest("v1", "ConfigMap", "lockgate-operator", data=own),
-        cron_job("backup", "30 2 * * *", ["backup", "make", BACKUPS]),
-        cron_job("operator", "30 5 * * *", ["fsck", "--running"]),
+        cron_job("backup", "30 2 * * *", ["backup", "nightly", BACKUPS]),
+        cron_job("operator", "30 5 * * *", ["fsck", "--running", "--notify"]),
         cron_job("shell", "0 0 1 1 *", [], command=["sleep", "8h"], suspend=True),
     ]
 

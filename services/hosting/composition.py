@@ -300,6 +300,7 @@ def build_storage(
         publishing=_publishing(ground.settings),
         scrub_rate=ground.settings.scrub_mib_a_second << 20,
         rules=_rules(ground.settings),
+        is_live=compose.is_live(ground.settings, apart=serve_vault),
         sandbox=open_sandbox(ground.settings),
         others=partial(rewrap_secrets, ground.settings.under_data("keys"), keys),
     )

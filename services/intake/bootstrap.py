@@ -254,6 +254,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
             projections.tell_managers,
         ),
         **dict.fromkeys(("names.awaited", "export.awaited"), on_answer_awaited),
+        **dict.fromkeys(("backup.overdue", "check.failed"), projections.tell_administrators),
         "export.agreed": projections.tell_of_export,
         "keyring.away": projections.tell_administrators,
         "conversion.failed": projections.tell_of_failed_conversion,

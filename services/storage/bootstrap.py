@@ -36,6 +36,7 @@ from services.storage.handlers.retention.publications import on_review_published
 from services.storage.handlers.search_index import Indexer
 from services.storage.maintenance.key_jobs import KeyJobs, nothing_else
 from services.storage.maintenance.keyring_watch import KeyringWatch
+from services.storage.maintenance.routines import RoutineWatch
 from services.storage.maintenance.scrubbing import RATE, Scrubber
 from services.storage.maintenance.scrubbing import SECONDS as SCRUB_SECONDS
 from services.storage.sealing.custody import no_scrub
@@ -89,6 +90,7 @@ RECORDS = (
 EXPIRY_SECONDS = 60.0
 TENDING_SECONDS = 3600.0
 WATCHING_SECONDS = 60.0
+ROUTINES_SECONDS = 900.0
 KEY_JOBS_SECONDS = 5.0
 INDEXING = "storage.index"
 INDEXING_SECONDS = 5.0
@@ -127,6 +129,7 @@ def build(
     find_sender: FindSender = ask_nobody,
     find_standing: FindStanding = ask_nobody,
     find_token_holder: FindTokenHolder = find_no_holder,
+    is_live: bool = False,
 ) -> tuple[Service, StorageVault]:
     """The service, ready to be run, and the vault for the others.
 
@@ -144,7 +147,7 @@ def build(
     document is, and ``find_returns`` when a report is due. That is also passed on for a redaction
     service that runs apart.
     ``find_token_holder`` asks intake whose a reviewer's token is, and ``find_standing`` what holds
-    a case. Without that, nothing is destroyed.
+    a case. Without that, nothing is destroyed. A site that ``is_live`` expects nightly backups.
     """
     log = Log(NoteSigner(log_origin, log_key), clock)
     vault = StorageVault(units, blobs, keys, keyring, log, clock, scrub=scrub)
@@ -153,6 +156,7 @@ def build(
     seen = SeenDesk(units, vault, log, clock)
     scrubber = Scrubber(vault.turns, blobs, vault.ring, log, clock, rate=scrub_rate)
     key_jobs = KeyJobs(vault, others=others)
+    routines = RoutineWatch(vault.turns, clock, is_live=is_live)
     key_desk = KeyDesk(vault, key_jobs, desk.cases)
     publisher = Publisher(units, log, clock, publishing) if publishing else None
     blueprints: list[Blueprint] = [
@@ -202,6 +206,7 @@ def build(
             Tick("storage.finish-destroying-cases", EXPIRY_SECONDS, retention_desk.finish),
             Tick("storage.tend-keyring", TENDING_SECONDS, vault.tend),
             Tick("storage.watch-keyring", WATCHING_SECONDS, KeyringWatch(vault).tick),
+            Tick("storage.watch-routines", ROUTINES_SECONDS, routines.tick),
             Tick("storage.key-jobs", KEY_JOBS_SECONDS, key_jobs.work),
             *((Tick("storage.scrub", SCRUB_SECONDS, scrubber.tick),) if scrub_rate else ()),
             *publishing_ticks(publisher),

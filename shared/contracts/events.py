@@ -795,6 +795,10 @@ _event("export.awaited", "storage", ("intake.facts",), by=_ids(), waits=_flag(),
 _event("export.agreed", "storage", ("intake.facts",), person=_id())
 # A copy of the keyring has not answered for some minutes. It is sent once for each outage.
 _event("keyring.away", "storage", ("intake.facts",))
+# A night has passed without a good backup. It is sent again each week until there is one.
+_event("backup.overdue", "storage", ("intake.facts",))
+# A check of the stored files has found a fault, or has stopped running.
+_event("check.failed", "storage", ("intake.facts",))
 # A wrong child's file left live storage.
 _event("document.deleted", "storage", ("redaction.work", "intake.facts"), document=_id())
 # The agencies' files are destroyed, so their word hashes go.

@@ -73,7 +73,7 @@ spec:
             image: lockgate
             args:
             - backup
-            - make
+            - nightly
             - /backups
             envFrom:
             - configMapRef:
@@ -186,6 +186,7 @@ spec:
             args:
             - fsck
             - --running
+            - --notify
             envFrom:
             - configMapRef:
                 name: lockgate

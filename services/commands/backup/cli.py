@@ -43,10 +43,27 @@ def backup() -> None:
 def make(target: Path) -> None:
     """Add a backup to the folder TARGET; objects that are there already are not stored again."""
     from services.commands.backup import command
+    from services.commands.routines import note_run
+    from services.storage.maintenance.routines import BACKUP
     from shared.settings import load_settings
 
-    manifest, new = command.make(load_settings(), target)
+    settings = load_settings()
+    manifest, new = command.make(settings, target)
     click.echo(f"{_line(manifest)}, {new} new")
+    note_run(settings, BACKUP)
+
+
+@backup.command()
+@click.argument("target", type=_PLACE)
+def nightly(target: Path) -> None:
+    """Add a backup to the folder TARGET, verify it, and prune by LOCKGATE_BACKUP_DAYS."""
+    from services.commands.backup.nightly import back_up, prune_old
+    from shared.settings import load_settings
+
+    settings = load_settings()
+    manifest = back_up(settings, target, click.echo)
+    click.echo(f"{_line(manifest)}: whole and authentic")
+    prune_old(settings, target, manifest, click.echo)
 
 
 @backup.command(name="list")
@@ -93,12 +110,14 @@ def verify(source: Path, backup: str, recovery: Path | None, passphrase_file: Pa
 @_passphrase_option
 @click.argument("source", type=_PLACE)
 def prune(source: Path, keep: int, recovery: Path | None, passphrase_file: Path | None) -> None:
-    """Remove all but the newest backups in SOURCE, and what only they needed."""
+    """Remove all but the newest backups in SOURCE and the last good one."""
     from services.commands.backup import command
     from shared.settings import load_settings
 
     secret = _unlocked(recovery, passphrase_file)
-    backups, parts = command.prune(load_settings(), source, keep, recovery=secret)
+    backups, parts = command.prune(
+        load_settings(), source, keep, recovery=secret, warn=Warnings().warn
+    )
     click.echo(f"{backups} backups and {parts} parts removed")
 
 
@@ -136,6 +155,26 @@ def recover_root(
     secret = _opened(recovery, passphrase_file)
     root = command.recover_root(load_settings(), source, secret, out, backup, Warnings().warn)
     click.echo(f"{root} is written")
+
+
+@backup.command(name="settings")
+@_backup_option
+@_recovery_option
+@_passphrase_option
+@click.option("--out", type=_PLACE, required=True, help="A folder that is not there yet.")
+@click.argument("source", type=_PLACE)
+def settings_(
+    source: Path, backup: str, recovery: Path | None, passphrase_file: Path | None, out: Path
+) -> None:
+    """Take the settings, and the files that they name, out of a backup in SOURCE."""
+    from services.commands.backup import command
+    from services.commands.backup.saved_settings import write_out
+    from shared.settings import load_settings
+
+    secret = _unlocked(recovery, passphrase_file)
+    saved = command.find_settings(load_settings(), source, backup, secret, Warnings().warn)
+    for line in write_out(saved, out):
+        click.echo(line)
 
 
 @click.command()

@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 from sqlalchemy import Engine
 
+from services.commands.backup import pruning
 from services.commands.backup.holds import end_invitations, end_reviewer_tokens, place_holds
 from services.commands.backup.locks import RecoveryLock, RootLock
 from services.commands.backup.making import SECRET, STORAGE, Files, Making, Source
@@ -19,6 +20,12 @@ from services.commands.backup.opening import Warn, choose_backup, open_backups
 from services.commands.backup.references import skip_issued
 from services.commands.backup.restoring import Restored, Target
 from services.commands.backup.restoring import restore as put_back
+from services.commands.backup.saved_settings import (
+    VARIABLES,
+    SavedSettings,
+    gather_settings,
+    read_settings,
+)
 from services.commands.backup.store import Store
 from services.commands.key_operations import open_vault
 from services.commands.packages.keeping import read_public
@@ -27,6 +34,7 @@ from services.hosting.embedded import alone
 from services.hosting.identity import keep_secret, plain_secrets
 from services.hosting.restore_marker import check_ready
 from services.storage.domain.records import CaseKey, KeyState
+from services.storage.maintenance.routines import forget_runs
 from shared.adapters.blobs.folder import FolderBlobs
 from shared.adapters.keys.file import read_passphrase
 from shared.adapters.migrate import metadata_of, state
@@ -38,7 +46,7 @@ from shared.files.durable import advice, data_folder, keep_first
 from shared.files.mounts import is_unmounted
 from shared.ports.keys import Keys
 from shared.runtime.compose import open_blobs, open_database, open_keyring, open_keys, root_files
-from shared.settings import Settings
+from shared.settings import Settings, read_variables
 
 ORDER = (*(name for name in SERVICES if name != STORAGE), STORAGE)
 """Storage last, as everywhere: whoever holds another service's database may wait for storage's."""
@@ -71,6 +79,7 @@ def make(
             revisions={name: _revision(name, engine) for name, engine in engines.items()},
             blobs=open_blobs(settings),
             files=lambda: _files(settings),
+            settings=gather_settings(settings, read_variables(VARIABLES)).to_json(),
         )
         store = Store(FolderBlobs(place, time.time()), _root_lock(settings, open_keys(settings)))
         return Making(source, store, system_clock(), step).make()
@@ -108,6 +117,7 @@ def restore(
         keyless = list[str]()
 
         def finish() -> None:
+            _forget_routines(engines[STORAGE])
             _close_access(settings, engines, manifest)
             step("holds")
             keyless.extend(_tend(settings))
@@ -160,10 +170,31 @@ def prune(
     keep: int,
     step: Callable[[str], None] = nothing,
     recovery: RecipientSecret | None = None,
+    warn: Warn = nothing,
 ) -> tuple[int, int]:
-    """Remove all but the newest; how many backups and parts went. See ``Store.prune``."""
+    """Remove all but the newest; how many backups and parts went. See ``pruning.prune``."""
+    with holding_store(settings, place, recovery) as store:
+        return pruning.prune(store, keep, step, warn)
+
+
+@contextmanager
+def holding_store(
+    settings: Settings, place: Path, recovery: RecipientSecret | None = None
+) -> Iterator[Store]:
+    """Give the backups in a place, while nobody else changes them."""
     with _alone(settings, place):
-        return _store(settings, place, recovery).prune(keep, step)
+        yield _store(settings, place, recovery)
+
+
+def find_settings(
+    settings: Settings, place: Path, backup: str, recovery: RecipientSecret | None, warn: Warn
+) -> SavedSettings:
+    """The settings in a backup, or in the newest. Raises Invalid ``backup-without-settings``."""
+    store = _store(settings, place, recovery)
+    saved = read_settings(store, choose_backup(store, backup, warn))
+    if saved is None:
+        raise Invalid("backup-without-settings", "This backup is too old to hold the settings.")
+    return saved
 
 
 def rekey(
@@ -291,12 +322,14 @@ def _revision(service: str, engine: Engine) -> str:
 
 
 def _files(settings: Settings) -> Files:
-    """Signing keys, secrets, and what witnesses said of the log; never a root key."""
+    """Signing keys, secrets, and what witnesses said of the log; never what opens a root key."""
     keys = settings.under_data("keys")
+    openers = (settings.root_passphrase_file, settings.keys_secret_file)
+    withheld = {file.resolve() for file in openers if file}
     found = {
         f"keys/{path.relative_to(keys)}": path.read_bytes()
         for path in sorted(keys.rglob("*"))
-        if path.suffix in _KEY_FILES and path.is_file()
+        if path.suffix in _KEY_FILES and path.is_file() and path.resolve() not in withheld
     }
     secrets = plain_secrets(keys, open_keys(settings))
     found |= {f"{SECRET}{name}": secret for name, secret in secrets.items()}
@@ -316,6 +349,12 @@ def _close_access(settings: Settings, engines: dict[str, Engine], manifest: Mani
     end_reviewer_tokens(units["intake"], clock.now())
     with units["intake"]() as uow:
         skip_issued(keyring, clock.now(), uow)
+        uow.commit()
+
+
+def _forget_routines(engine: Engine) -> None:
+    with open_records(STORAGE, engine, system_clock())() as uow:
+        forget_runs(uow)
         uow.commit()
 
 

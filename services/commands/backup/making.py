@@ -8,7 +8,7 @@ discarded meanwhile is gone, so the reading is repeated; what is missing twice w
 import base64
 import json
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from hashlib import sha256
 
 from sqlalchemy import Connection, Engine, MetaData, Table, func, select
@@ -33,13 +33,14 @@ Files = Mapping[str, bytes]
 
 @dataclass(frozen=True, slots=True)
 class Source:
-    """What is backed up: databases with their tables and schemas, objects, and small files."""
+    """What is backed up: databases with their tables and schemas, objects, files and settings."""
 
     engines: Mapping[str, Engine]
     tables: Mapping[str, MetaData]
     revisions: Mapping[str, str]
     blobs: Blobs
     files: Callable[[], Files]
+    settings: bytes = field(repr=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,6 +77,7 @@ class Making:
         earlier = self._earlier()
         self._step("begun")
         files = self._store.add([_files_to_json(self._source.files())])
+        settings = self._store.add([self._source.settings])
         self._step("files")
         made_at = self._clock.now()
         read, missing = self._whole(earlier)
@@ -89,6 +91,7 @@ class Making:
             blobs={one.key: self._blobs[one.key] for one in read.wanted if one.key in self._blobs},
             missing=tuple(sorted(missing)),
             altered=tuple(sorted(self._altered & {one.key for one in read.wanted})),
+            settings=settings,
         )
         self._store.write(manifest)
         self._step("manifest")

@@ -37,6 +37,7 @@ class Manifest:
 
     ``revisions`` are the schemas by service, ``checkpoint`` the log's at that instant, ``tables``
     the rows by service, ``files`` keys and secrets, ``blobs`` parts by the key of the object.
+    Releases before 0.8.0 saved no ``settings``.
     """
 
     id: str
@@ -48,16 +49,22 @@ class Manifest:
     blobs: Mapping[str, Part]
     missing: tuple[str, ...] = ()
     altered: tuple[str, ...] = ()
+    settings: Part | None = None
 
     def parts(self) -> tuple[Part, ...]:
         """Every part it refers to."""
-        return (*self.tables.values(), self.files, *self.blobs.values())
+        return (*self.list_unshared_parts(), *self.blobs.values())
+
+    def list_unshared_parts(self) -> tuple[Part, ...]:
+        """The parts that every backup writes anew, and that no other refers to."""
+        return (*self.tables.values(), self.files, *filter(None, [self.settings]))
 
     def held(self) -> dict[str, str]:
         """What each part holds, in words, by the part's name."""
         rows = {part.name: f"the rows of {service}" for service, part in self.tables.items()}
         objects = {part.name: f"the object {key}" for key, part in self.blobs.items()}
-        return {**rows, self.files.name: "keys and secrets", **objects}
+        settings = {self.settings.name: "the settings"} if self.settings else {}
+        return {**rows, self.files.name: "keys and secrets", **settings, **objects}
 
 
 def part_context(name: str) -> bytes:
@@ -151,6 +158,7 @@ def _to_json(manifest: Manifest) -> bytes:
         "blobs": {key: _part_to_json(part) for key, part in manifest.blobs.items()},
         "missing": list(manifest.missing),
         "altered": list(manifest.altered),
+        "settings": _part_to_json(manifest.settings) if manifest.settings else None,
     }
     return json.dumps(value, sort_keys=True, separators=(",", ":")).encode()
 
@@ -169,6 +177,7 @@ def _from_json(data: bytes) -> Manifest:
         blobs={key: _part(part) for key, part in value["blobs"].items()},
         missing=tuple(value["missing"]),
         altered=tuple(value["altered"]),
+        settings=_part(value["settings"]) if value.get("settings") else None,
     )
 
 

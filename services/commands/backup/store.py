@@ -6,7 +6,7 @@ killed on the way leaves parts that nothing refers to, and every earlier backup 
 """
 
 import secrets
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from hashlib import sha256
 
@@ -132,9 +132,10 @@ class Store:
 
     def faults(self, manifest: Manifest) -> list[Part]:
         """Authenticate every byte of a backup; the parts that are not whole, or missing."""
-        return [part for part in manifest.parts() if not self._is_whole(part)]
+        return [part for part in manifest.parts() if not self.is_whole(part)]
 
-    def _is_whole(self, part: Part) -> bool:
+    def is_whole(self, part: Part) -> bool:
+        """Authenticate every byte of a part."""
         try:
             for _ in self.read(part):
                 pass
@@ -142,26 +143,14 @@ class Store:
             return False
         return True
 
-    def prune(self, keep: int, step: Callable[[str], None]) -> tuple[int, int]:
-        """Remove all but the newest ``keep`` backups, then parts that none of them needs.
+    def remove(self, backup: str) -> None:
+        """Remove a backup's manifest. Its parts stay."""
+        self.place.delete(_BACKUPS + backup)
 
-        How many backups and parts went. Every manifest must open: what an unreadable one needs is
-        unknown, so nothing is removed. Not to be run beside a backup that is being made.
-        """
-        if keep < 1:
-            raise Invalid("backup-keep", "At least one backup is kept.")
-        found = self.all()
-        needed = {part.name for one in found[:keep] for part in one.parts()}
-        for old in reversed(found[keep:]):
-            self.place.delete(_BACKUPS + old.id)
-            step("backup-removed")
-        loose = self.sizes().keys() - needed
-        for name in sorted(loose):
-            self.place.delete(_path(name))
-            step("part-removed")
-        for name in self.aside() - needed:
-            self.place.delete(_DAMAGED + name)
-        return len(found[keep:]), len(loose)
+    def remove_part(self, name: str) -> None:
+        """Remove a part, and its mark if it was set aside."""
+        self.place.delete(_path(name))
+        self.place.delete(_DAMAGED + name)
 
 
 def _path(name: str) -> str:

@@ -15,6 +15,7 @@ from services.commands.doctor import (
     store,
     time,
 )
+from services.commands.doctor.certificates import check_certificates
 from services.commands.doctor.check import OK, Check, tried
 from services.commands.doctor.readiness import check_readiness
 from services.commands.doctor.site import check_signatures, check_site
@@ -43,7 +44,7 @@ def examine(settings: Settings, service: str = "", backups: Path | None = None) 
         *_reading(settings, service),
         *_standing(settings, service),
         tried("clock", partial(time.clock, settings, service or SERVICES[0]), time.MEND),
-        *time.certificates(settings),
+        *check_certificates(settings),
         *(_apart(settings, service) if service else ()),
         *_of_storage(settings, service),
         *_outside(settings, service),

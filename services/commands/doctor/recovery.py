@@ -7,13 +7,12 @@ from services.commands.backup.command import listed
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check, tried
 from services.commands.packages.keeping import read_public
 from services.commands.setup.mirror import GUIDE, has_mirror_elsewhere
+from services.storage.maintenance.routines import OVERDUE
 from shared.adapters.clock_system import SystemClock
 from shared.settings import Settings
 
-_STALE = timedelta(hours=36)
-"""A nightly backup that is older has missed a night."""
 _BACKUP = "newest backup"
-_MAKE = "run `lockgate backup make FOLDER` every night: docs/runbooks/install.md"
+_MAKE = "run `lockgate backup nightly FOLDER` every night: docs/runbooks/install.md"
 _REKEY = "rekey or move the backups that do not open: docs/formats/backup.md#root-keys"
 
 
@@ -58,4 +57,4 @@ def _check_age(settings: Settings, folder: Path) -> Check:
     found = f"made {made:%Y-%m-%d %H:%MZ}, {age // timedelta(hours=1)} h ago"
     if warnings:
         return Check(_BACKUP, ATTENTION, " ".join([f"{found}.", *warnings]), _REKEY)
-    return Check(_BACKUP, ATTENTION, found, _MAKE) if age > _STALE else Check(_BACKUP, OK, found)
+    return Check(_BACKUP, ATTENTION, found, _MAKE) if age > OVERDUE else Check(_BACKUP, OK, found)

@@ -110,11 +110,21 @@ def witness(folder: Path, name: str, logs: tuple[str, ...], host: str, port: int
 @click.option("--running", is_flag=True, help="Lockgate is running: later steps may be on the way.")
 @click.option("--strict", is_flag=True, help="Not whole while anything waits or is unexpected.")
 @click.option("--json", "as_json", is_flag=True, help="Print JSON.")
-def fsck(*, deep: bool, running: bool, strict: bool, as_json: bool) -> None:
-    """Account for every document: lost, doubled, unexpected, recovered. Changes nothing."""
+@click.option("--notify", is_flag=True, help="For a nightly run: email administrators if it fails.")
+def fsck(*, deep: bool, running: bool, strict: bool, as_json: bool, notify: bool = False) -> None:
+    """Account for every document: lost, doubled, unexpected, recovered. Repairs nothing."""
     from services.commands.integrity.audit import account_for
+    from services.commands.routines import note_run
+    from services.storage.maintenance.routines import FSCK
+    from shared.settings import load_settings
 
-    sys.exit(account_for(deep=deep, running=running, strict=strict, as_json=as_json))
+    status = None
+    try:
+        status = account_for(deep=deep, running=running, strict=strict, as_json=as_json)
+    finally:
+        if notify and load_settings().under_data("keys", "log.pem").exists():
+            note_run(load_settings(), FSCK, failed=status != 0)
+    sys.exit(status)
 
 
 @click.command()

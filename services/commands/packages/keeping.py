@@ -62,7 +62,11 @@ def read_public(path: Path) -> Recipient:
 
     Raises Corrupt ``recipient-key``, Unavailable ``file-unavailable``.
     """
-    data = read(path)
+    return parse_public(read(path))
+
+
+def parse_public(data: bytes) -> Recipient:
+    """The same, from the file's content."""
     if data.startswith(b"lockgate-recipient-key/"):
         return recipient_keys.public_of(data)
     text = data.decode("utf-8", "replace").strip()

@@ -11,7 +11,7 @@ from services.commands.setup.mirror import ask_for_mirror
 from shared.adapters.mail.none import NO_MAIL
 from shared.domain.email_addresses import is_persons_address, straighten
 from shared.domain.errors import Invalid
-from shared.settings import _HIGHEST_PORT, Settings, variable
+from shared.settings import _HIGHEST_PORT, PREFIX, Settings, variable
 
 LIVE, PILOT = "lockgate", "lockgate-pilot"
 """What a site's folders are called. A pilot's can therefore never become the live site's."""
@@ -70,6 +70,11 @@ _QUESTIONS = {
 def parse_variables(text: str) -> dict[str, str]:
     """The variables in a file of settings, without the quotes around their values."""
     return {name: value for name, _, value in _LINE.findall(text)}
+
+
+def has_settings(variables: Mapping[str, str]) -> bool:
+    """Return whether these are a site's variables, and not just the proxy of root's shell."""
+    return any(name.startswith(PREFIX) for name in variables)
 
 
 def gather_variables(

@@ -20,10 +20,12 @@ from services.commands.setup.answers import (
     LIVE,
     PILOT,
     gather_variables,
+    has_settings,
     parse_variables,
 )
 from services.commands.setup.configuration import CLAMD, PROGRAM, SETTINGS, _find_home, read_file
 from services.commands.setup.mirror import list_mirror_warnings
+from services.commands.setup.restored_settings import using_saved_settings
 from services.commands.setup.restoring import (
     Restore,
     RestorePlan,
@@ -52,8 +54,13 @@ def set_up_site(
     """
     _check_machine()
     site = PILOT if pilot else LIVE
-    with machine.holding_site(), machine.naming_file_errors():
-        variables = _settle_answers(site, given, _read_earlier_answers(site), asks=asks)
+    with (
+        machine.holding_site(),
+        machine.naming_file_errors(),
+        using_saved_settings(site, given, _read_earlier_answers(site), restore) as answers,
+    ):
+        earlier = _list_first_settings(site, answers.earlier) | answers.earlier
+        variables = _settle_answers(site, answers.given, earlier, asks=asks)
         with machine.using_variables(variables) as settings:
             plan = plan_restore(site, settings, restore) if restore else None
             if plan is None:
@@ -67,6 +74,7 @@ def set_up_site(
                 click.confirm("Go on?", abort=True)
             with _undoing_on_failure(files, starts=starts):
                 _install(variables, files, plan, starts=starts)
+                answers.give_files_to_site()
                 is_whole = plan is None or restore_data(site, settings, plan)
                 invitation = _start(settings, starts=starts)
     _say_what_is_left(site, is_running=starts and machine.has_systemd())
@@ -106,6 +114,12 @@ def _read_earlier_answers(site: str) -> dict[str, str]:
         checks.check_pilot_is_empty()
     click.echo("The pilot will be stopped. Its folders stay, and the live site begins empty.")
     return machine.read_proxy_answers()
+
+
+def _list_first_settings(site: str, earlier: Mapping[str, str]) -> dict[str, str]:
+    """Only a new site prunes unasked: another's administrator may count on every backup."""
+    is_new = not has_settings(earlier) and not any(machine.name_backups(site).glob("backups/*"))
+    return {"LOCKGATE_BACKUP_DAYS": "30"} if is_new else {}
 
 
 def _settle_answers(

@@ -3,7 +3,7 @@
 import shutil
 import time
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -14,7 +14,9 @@ from services.commands.backup.locks import Lock, RecoveryLock, RootLock
 from services.commands.backup.manifests import Manifest
 from services.commands.backup.opening import choose_backup
 from services.commands.backup.reporting import Warnings, report_restore
+from services.commands.backup.saved_settings import SavedSettings, read_settings
 from services.commands.backup.store import Store
+from services.commands.packages.keeping import parse_public
 from services.commands.setup.checks import has_mirrored_keys
 from services.commands.setup.installing import give_to_site, list_folders
 from services.commands.setup.machine import USER, acting_as_site, name_backups
@@ -27,7 +29,7 @@ from shared.domain.errors import Conflict, Corrupt, Invalid
 from shared.files.durable import keep_first, write_whole
 from shared.files.mounts import find_share_server
 from shared.runtime import compose
-from shared.settings import Settings, read_secret
+from shared.settings import Settings, read_secret, variable
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,8 +52,7 @@ class RestorePlan:
     recovery: RecipientSecret | None = field(repr=False)
 
 
-def plan_restore(site: str, settings: Settings, given: Restore) -> RestorePlan:
-    """Check all that a restore needs, and change nothing."""
+def _check_place(site: str, settings: Settings) -> None:
     is_interrupted = settings.under_data(MARK).exists()
     if settings.under_data("keys", "log.pem").exists() and not is_interrupted:
         raise Conflict(
@@ -62,19 +63,53 @@ def plan_restore(site: str, settings: Settings, given: Restore) -> RestorePlan:
     place = name_backups(site)
     if not any(place.glob("backups/*")):
         raise Invalid("backup-missing", f"Mount or copy the backups at {place} first.")
+
+
+def plan_restore(site: str, settings: Settings, given: Restore) -> RestorePlan:
+    """Check all that a restore needs, and change nothing."""
+    _check_place(site, settings)
     if not has_mirrored_keys(settings):
         said = f"Mount or copy the keyring's mirror first: {', '.join(settings.keyring_mirrors)}"
         raise Invalid("keyring-missing", said)
 
+    store, root, passphrase = _open_store(site, settings, given)
+    manifest = choose_backup(store, given.backup, Warnings().warn)
+    if root is None and isinstance(store.lock, RecoveryLock) and compose.root_file(settings):
+        root = store.lock.root(manifest.id, store.head(manifest.id))
+    return RestorePlan(manifest, root, passphrase, given.recovery)
+
+
+def read_saved_settings(site: str, settings: Settings, given: Restore) -> SavedSettings | None:
+    """Return the settings in the backup that will be restored, if it holds any."""
+    _check_place(site, settings)
+    store, _, _ = _open_store(site, settings, given)
+    manifest = choose_backup(store, given.backup, backups.nothing)  # the plan warns of the others
+    if manifest.settings and not store.is_whole(manifest.settings):
+        click.echo("The backup's settings are damaged. Give yours as answers.", err=True)
+        return None
+    saved = read_settings(store, manifest)
+    return saved and _follow_recovery_key(saved, store.head(manifest.id).recovery, given)
+
+
+def _follow_recovery_key(saved: SavedSettings, key_id: str, given: Restore) -> SavedSettings:
+    """A recovery key that was replaced must not come back: ``rekey`` rewrites only manifests."""
+    path, files = saved.variables.get(variable("backup_recovery_key_file")), dict(saved.files)
+    if path and given.recovery:
+        files[path] = f"{given.recovery.public.to_text()}\n".encode()
+    elif path in files and parse_public(files[path]).key_id != key_id:
+        del files[path]
+    return replace(saved, files=files)
+
+
+def _open_store(
+    site: str, settings: Settings, given: Restore
+) -> tuple[Store, bytes | None, str | None]:
+    """Return the backups, with the root key and its passphrase where those are at hand."""
     passphrase_file = given.passphrase_file or Path("/etc", site, "root.passphrase")
     passphrase = read_secret(passphrase_file) if passphrase_file.exists() else None
     root = _read_root_key(settings, given, passphrase)
     lock = _choose_lock(settings, root, given.recovery)
-    store = Store(FolderBlobs(place, time.time(), make=False), lock)
-    manifest = choose_backup(store, given.backup, Warnings().warn)
-    if root is None and isinstance(lock, RecoveryLock) and compose.root_file(settings):
-        root = lock.root(manifest.id, store.head(manifest.id))
-    return RestorePlan(manifest, root, passphrase, given.recovery)
+    return Store(FolderBlobs(name_backups(site), time.time(), make=False), lock), root, passphrase
 
 
 def _read_root_key(settings: Settings, given: Restore, passphrase: str | None) -> bytes | None:

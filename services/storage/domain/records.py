@@ -402,6 +402,17 @@ class ScrubFinding:
     found_at: datetime
 
 
+@dataclass(frozen=True, slots=True)
+class Routine:
+    """How a backup or a check of the stored files last went, and when trouble was last reported."""
+
+    id: str
+    ran_at: datetime
+    failed: bool
+    reported_at: datetime | None = None
+    revision: int = 0
+
+
 class DestructionState(StrEnum):
     """How far destroying a case is. CONFIRMED: two people want it; the keys are still there."""
 
@@ -492,6 +503,7 @@ RECORDS: tuple[Record, ...] = (
     Record(Correction, "correction", indexed=(("release",),)),
     Record(Scrub, "scrub"),
     Record(ScrubFinding, "scrub_finding"),
+    Record(Routine, "routine"),
     Record(CaseEnd, "case_end"),
     Record(PublicationFact, "publication_fact"),
     Record(CaseDestruction, "case_destruction", indexed=(("state",),)),

@@ -152,6 +152,8 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "export.awaited": ("intake.facts",),
     "names.awaited": ("intake.facts",),
     "export.agreed": ("intake.facts",),
+    "backup.overdue": ("intake.facts",),
+    "check.failed": ("intake.facts",),
     "keyring.away": ("intake.facts",),
     "sources.destroyed": ("redaction.work",),
     "deadline.changed": ("redaction.facts",),

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.backup import command
+from services.commands.backup import command, pruning
 from services.commands.backup.locks import RootLock
 from services.commands.backup.store import Store
 from services.hosting.embedded import running
@@ -92,8 +92,7 @@ def test_a_manifest_under_another_id_is_refused(small: tuple[Store, str, Path]):
     other = "cd" * 16
     shutil.copy(place / "backups" / f"{backup}=", place / "backups" / f"{other}=")
     assert refused(store, other)
-    with pytest.raises(Corrupt):
-        store.prune(1, command.nothing)
+    assert pruning.prune(store, 1, command.nothing, command.nothing) == (0, 0)
     assert not refused(store, backup)
 
 

@@ -49,7 +49,7 @@ def test_no_root_key_is_made_while_a_mirror_holds_keys(full, tmp_path):
 
 
 def test_a_backup_that_does_not_open_is_named_and_passed_over(full, stranger, tmp_path):
-    """It may be the newest, so each command says so, and nothing is pruned."""
+    """It may be the newest, so each command says so, and it is not pruned."""
     place = tmp_path / "backups"
     good, _ = command.make(full.settings, place)
     foreign, _ = command.make(stranger.settings, place)
@@ -69,6 +69,7 @@ def test_a_backup_that_does_not_open_is_named_and_passed_over(full, stranger, tm
     check = check_newest_backup(full.settings, place)
     assert (check.verdict, foreign.id in check.finding) == ("attention", True)
     assert "key-corrupt" in full.run("backup", "prune", "--keep", "1", place).stderr
+    command.verify(stranger.settings, place, foreign.id)
 
 
 def test_the_wrong_root_key_is_an_error_and_not_an_empty_list(full, stranger, tmp_path):

@@ -12,7 +12,7 @@ from services.commands.prepare import database
 from services.storage.domain.records import CaseKey, KeyState
 from shared.adapters.blobs.s3 import S3Place
 from shared.contracts.events import SERVICES
-from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
+from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
 from shared.files import mounts
 from tests.builders.backups import CASES, Installation
 from tests.installations import keep_password
@@ -166,8 +166,8 @@ def test_only_new_objects_are_stored_again(full: Installation, tmp_path: Path):
     assert new == 1
     assert [one.id for one in command.listed(full.settings, place)] == [second.id, first.id]
     backups, parts = command.prune(full.settings, place, keep=1)
-    assert (backups, parts) == (1, 5)
-    assert command.verify(full.settings, place)[1] == objects + 1 + 5
+    assert (backups, parts) == (1, 6)
+    assert command.verify(full.settings, place)[1] == objects + 1 + 6
     assert full.run("backup", "verify", "--backup", first.id, place).exit_code == 2
 
 
@@ -223,7 +223,7 @@ def test_no_backup_is_written_below_a_disk_that_is_not_mounted(
 
 
 def test_after_a_rotation_everything_is_stored_anew(full: Installation, tmp_path: Path):
-    """Under another root key nothing is taken over; what does not open stops a pruning."""
+    """Under another root key nothing is taken over; what does not open is not pruned."""
     place = tmp_path / "backups"
     _, before = command.make(full.settings, place)
     assert full.run("keys", "rotate-root").exit_code == 0
@@ -231,6 +231,5 @@ def test_after_a_rotation_everything_is_stored_anew(full: Installation, tmp_path
     assert new == before
     command.verify(full.settings, place, second.id)
     parts = command._store(full.settings, place).sizes()
-    with pytest.raises(Corrupt):
-        command.prune(full.settings, place, 1)
+    assert command.prune(full.settings, place, 1) == (0, 0)
     assert command._store(full.settings, place).sizes() == parts

@@ -130,7 +130,7 @@ def test_the_operator_makes_backups_and_has_a_shell() -> None:
         [container] = template["spec"]["containers"]
         assert "backups" in {mount["name"] for mount in container["volumeMounts"]}
     [container] = made["backup"]["jobTemplate"]["spec"]["template"]["spec"]["containers"]
-    assert container["args"] == ["backup", "make", make().BACKUPS]
+    assert container["args"] == ["backup", "nightly", make().BACKUPS]
 
 
 def test_nobody_is_sent_to_a_pod_that_has_ended() -> None:

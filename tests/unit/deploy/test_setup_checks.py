@@ -22,6 +22,10 @@ from shared.settings import load_settings
 with open_vault(load_settings()) as (vault, _jobs):
     vault.create_case("case-1")
 """
+REKEY = (
+    "-m services.cli backup rekey --recovery /etc/lockgate/recovery.key "
+    "--passphrase-file /etc/lockgate/recovery.passphrase /srv/lockgate-backups"
+)
 ANSWERS = {
     "base_url": "https://reviews.wharfe.example",
     "certificate": __file__,
@@ -208,9 +212,9 @@ def test_a_lost_data_folder_is_restored_and_never_replaced(made, root):
 
 @pytest.mark.long
 def test_a_restore_with_the_recovery_key_keeps_that_key(made, root):
-    """The one in the safe must open later backups too. Without it, the new one is announced."""
+    """The one in the safe must open later backups too. One that was replaced does not come back."""
     restore = f"{SETUP} --restore"
-    kept, announced = root(f"""{made}
+    kept, from_backup, replaced = root(f"""{made}
         {as_lockgate("-m services.cli backup make /srv/lockgate-backups")} > /dev/null
         mv /etc/lockgate /etc/safe; cp /var/lib/lockgate/keys/root.key /etc/safe
         rm -r /var/lib/lockgate
@@ -219,9 +223,56 @@ def test_a_restore_with_the_recovery_key_keeps_that_key(made, root):
         test ! -e /etc/lockgate/recovery.key; echo ---
         rm -r /var/lib/lockgate /etc/lockgate
         {restore} --root-key /etc/safe/root.key --passphrase-file /etc/safe/root.passphrase
+        cmp /etc/safe/recovery.key.public /etc/lockgate/recovery.key.public; echo ---
+        {sys.executable} -m services.cli recipient-key make \\
+            --passphrase-file /etc/safe/root.passphrase --out /etc/safe/next.key > /dev/null
+        install -o lockgate -m 0600 /etc/safe/recovery.* /etc/lockgate
+        install -m 0644 /etc/safe/next.key.public /etc/lockgate/recovery.key.public
+        {as_lockgate(REKEY)}
+        rm -r /var/lib/lockgate /etc/lockgate
+        {restore} --root-key /etc/safe/root.key --passphrase-file /etc/safe/root.passphrase
+        ! cmp /etc/safe/recovery.key.public /etc/lockgate/recovery.key.public
     """).split("---\n")
-    assert "new recovery key" not in kept
-    assert "new recovery key" in announced
+    assert "new recovery key" not in kept + from_backup
+    assert "new recovery key" in replaced
+
+
+@pytest.mark.long
+def test_a_new_machine_gets_the_settings_from_the_backup(made, root):
+    """With no answers. A file from outside /etc/lockgate moves there, and nginx's key is asked for."""
+    restore = f"{SETUP.partition(' --answers')[0]} --restore --root-key /etc/copy.key"
+    restore += " --passphrase-file /etc/copy.passphrase"
+    before, refused, after, secret = root(f"""{made}
+        echo hush > /etc/lockgate/mail.secret; chown lockgate /etc/lockgate/mail.secret
+        echo 'Our own words.' > /etc/privacy.txt
+        echo 'LOCKGATE_MAIL_PASSWORD_FILE="/etc/lockgate/mail.secret"
+LOCKGATE_PRIVACY_NOTICE="file:///etc/privacy.txt"' >> /etc/lockgate/lockgate.env
+        {as_lockgate("-m services.cli backup nightly /srv/lockgate-backups")} > /dev/null
+        sort /etc/lockgate/lockgate.env; echo ---
+        cp /var/lib/lockgate/keys/root.key /etc/copy.key
+        mv /etc/lockgate/root.passphrase /etc/copy.passphrase; mv /etc/ssl/site.key /etc/copy.tls
+        rm -r /var/lib/lockgate /etc/lockgate /etc/privacy.txt /etc/ssl/site.pem; userdel lockgate
+        {restore} 2>&1 || echo refused; test ! -e /etc/lockgate; echo ---
+        mv /etc/copy.tls /etc/ssl/site.key; {restore} > /dev/null
+        sort /etc/lockgate/lockgate.env; echo ---
+        {SHELL} 'cat $LOCKGATE_MAIL_PASSWORD_FILE ${{LOCKGATE_PRIVACY_NOTICE#file://}}'
+    """).split("---\n")
+    assert "/etc/ssl/site.key, which the backup does not hold" in refused
+    moved = before.replace("/etc/ssl/", "/etc/lockgate/restored-certificate-", 1).replace(
+        "/etc/privacy", "/etc/lockgate/restored-lockgate_privacy_notice-privacy"
+    )
+    assert after == moved
+    assert secret == "hush\nOur own words.\n"
+
+
+@pytest.mark.long
+def test_only_a_new_site_prunes_unasked(made, root):
+    """Running setup again on a site that has not chosen does not choose for it."""
+    said = root(f"""{made}
+        grep BACKUP_DAYS /etc/lockgate/lockgate.env; sed -i /BACKUP_DAYS/d /etc/lockgate/lockgate.env
+        {SETUP} > /dev/null; grep --count BACKUP_DAYS /etc/lockgate/lockgate.env || true
+    """)
+    assert said == 'LOCKGATE_BACKUP_DAYS="30"\n0\n'
 
 
 @pytest.mark.parametrize(

@@ -18,9 +18,12 @@ from pathlib import Path
 import pytest
 import requests
 from click.testing import CliRunner
+from cryptography import x509
+from cryptography.hazmat.primitives.serialization import Encoding
 
 from services.cli import cli
 from services.commands.doctor import machine, outside, store, time
+from services.commands.doctor.certificates import check_certificates
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check, tried
 from services.commands.doctor.examination import examine
 from services.commands.prepare.certificates import authority, certify
@@ -37,6 +40,7 @@ from shared.settings import Settings, load_settings
 from tests.builders.project import section_at
 from tests.platform_kit import START
 from tests.simulators.clamd import FakeClamd
+from tests.simulators.smtp import relay, write_certificate
 
 pytestmark = [pytest.mark.long, pytest.mark.slow]
 
@@ -325,11 +329,30 @@ def test_ends_of_certificates_are_told(
         monkeypatch.setattr(SystemClock, "now", lambda _self, at=at: at)
         with tls_server(tmp_path / "server") as port:
             met = replace(settings, base_url=f"https://127.0.0.1:{port}", inner_ca_file=pem)
-            served, read = time.certificates(met)
+            served, read = check_certificates(met)
         assert served.verdict == verdict, served
         assert (read.name, read.verdict) == ("certificate in LOCKGATE_INNER_CA_FILE", OK)
     met = replace(settings, base_url=f"https://127.0.0.1:{NOBODY}", bus_ca_file=tmp_path / "no")
-    assert [check.verdict for check in time.certificates(met)] == [BROKEN, BROKEN]
+    assert [check.verdict for check in check_certificates(met)] == [BROKEN, BROKEN]
+
+
+def test_every_certificate_that_mail_and_keys_rely_on_is_watched(
+    settings: Settings, tmp_path: Path
+) -> None:
+    """That of a relay with STARTTLS, of a mirror, and the Panel's as DER. Each ends tomorrow."""
+    pem, der = write_certificate(tmp_path / "relay.pem"), tmp_path / "panel.der"
+    der.write_bytes(x509.load_pem_x509_certificate(pem.read_bytes()).public_bytes(Encoding.DER))
+    with relay(certificate=pem) as mail, relay(certificate=pem, smtps=True) as with_tls:
+        met = replace(
+            settings,
+            mail_url=f"smtp+starttls://127.0.0.1:{mail.port}",
+            keyring_mirrors=("file:///mirror", f"s3+https://127.0.0.1:{with_tls.port}/keys"),
+            oidc_issuer=f"https://127.0.0.1:{with_tls.port}",
+            panel_certificate_file=der,
+        )
+        found = {check.name.split()[-1]: check.verdict for check in check_certificates(met)}
+    names = ("MAIL_URL", "KEYRING_MIRRORS", "OIDC_ISSUER", "PANEL_CERTIFICATE_FILE")
+    assert found == {f"LOCKGATE_{name}": ATTENTION for name in names}
 
 
 @pytest.mark.parametrize("service", ["", *SERVICES])

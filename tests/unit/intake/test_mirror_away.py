@@ -88,3 +88,20 @@ def test_every_administrator_is_emailed_about_an_outage(site: Site):
     assert "No new case can be opened" in email
     assert "deadlines still run" in email
     assert "https://lockgate.example/library/keys" in email
+
+
+@pytest.mark.parametrize(
+    ("event_type", "words"),
+    [("backup.overdue", "without a good backup"), ("check.failed", "Do not delete any backup")],
+)
+def test_they_hear_of_a_missed_backup_and_a_failed_check_alike(site: Site, event_type, words):
+    """Nobody else is told."""
+    site.add_person("per-admin", (Role.ADMINISTRATOR.value,))
+    with site.units() as uow:
+        event = Event("evt-1", event_type, 1, "storage", site.clock.now(), "", "backup", 1, {})
+        site.service.consumers[event_type](event, uow)
+        uow.commit()
+
+    sent = site.events("account.changed")[-1].body
+    assert list(sent["people"]) == ["per-admin"]
+    assert words in " ".join(render(sent["notice"], site="https://lockgate.example")[1].split())

@@ -9,6 +9,22 @@ EMAILS = {
         "log says who. If you did not expect this, tell your data protection officer now.",
         "/cases",
     ),
+    "backup-overdue": Words(
+        "Urgent: Lockgate has not been backed up",
+        "A night has passed without a good backup of Lockgate. If its machine were lost now, "
+        "everything since the last backup would be lost too. The backups' disk may be full or not "
+        "mounted, or the nightly job may not be running. Follow 'A backup failed' in the "
+        "runbook 'Alerts and faults'. You will be reminded each week until a backup succeeds.",
+        "/",
+    ),
+    "check-failed": Words(
+        "Urgent: a check of the stored files has failed",
+        "One of Lockgate's regular checks has found that a stored file or record is missing or "
+        "damaged, or the nightly check could not run. Do not delete any backup. Run 'lockgate fsck "
+        "--deep' on the server, and follow 'fsck reports a problem' in the runbook 'Alerts and "
+        "faults'.",
+        "/",
+    ),
     "keyring-away": Words(
         "Urgent: a copy of the keyring does not answer",
         "A copy of Lockgate's keyring has not answered for several minutes. No new case can be "

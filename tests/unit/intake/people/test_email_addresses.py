@@ -75,5 +75,5 @@ def test_the_other_apostrophe_makes_no_second_account(site):
         assert colleagues.find_account(STRAIGHT, uow, desk) == person
         with pytest.raises(Conflict, match="person-exists"):
             directory.add_person(
-                "Pat", STRAIGHT, (), "", uow=uow, vault=site.vault, key=desk.key, clock=site.clock
+                "Pat", STRAIGHT, uow=uow, vault=site.vault, key=desk.key, clock=site.clock
             )
