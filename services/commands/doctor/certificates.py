@@ -3,6 +3,7 @@
 Every setting that holds an address is looked at, so a new one cannot be forgotten.
 """
 
+import math
 import smtplib
 import socket
 import ssl
@@ -54,8 +55,7 @@ def check_certificates(settings: Settings) -> Iterator[Check]:
     for name, file in _list_files(settings):
         yield _judge(f"certificate in {name}", _find_first_end(_read_file(file)))
     for name, path in read_variables(_AUTHORITIES).items():
-        found = _read_file(Path(path))
-        if 0 < len(found) <= _LARGEST_OWN_BUNDLE:
+        if found := _read_file(Path(path), most=_LARGEST_OWN_BUNDLE):
             yield _judge(f"certificate in {name}", _find_first_end(found))
     if settings.pdf_certificate_file:
         yield _check_pdf_certificate(settings.pdf_certificate_file, settings)
@@ -126,15 +126,17 @@ def _connect(scheme: str, host: str, port: int, context: ssl.SSLContext) -> ssl.
             secured, relay.sock = relay.sock, None
         assert isinstance(secured, ssl.SSLSocket)
         return secured
-    if scheme.endswith("https") and (tunnel := _make_tunnel(host, port, context)):
-        try:
-            tunnel.connect()
-        except OSError, HTTPException:
-            tunnel.close()  # the site reaches its own servers without the proxy
-        else:
-            assert isinstance(tunnel.sock, ssl.SSLSocket)
-            return tunnel.sock
-    with socket.create_connection((host, port), timeout=_SECONDS) as plain:
+    try:
+        # Directly first, because a proxy that inspects TLS shows a certificate of its own.
+        plain = socket.create_connection((host, port), timeout=_SECONDS)
+    except OSError:
+        tunnel = _make_tunnel(host, port, context) if scheme.endswith("https") else None
+        if tunnel is None:
+            raise
+        tunnel.connect()
+        assert isinstance(tunnel.sock, ssl.SSLSocket)
+        return tunnel.sock
+    with plain:
         if scheme.startswith("postgresql"):
             plain.sendall(_POSTGRESQL_ASKS_FOR_TLS)
             if plain.recv(1) != b"S":
@@ -157,10 +159,12 @@ def _make_tunnel(host: str, port: int, context: ssl.SSLContext) -> HTTPSConnecti
     return tunnel
 
 
-def _read_file(file: Path) -> list[x509.Certificate]:
-    """Return the certificates in a file of PEM or DER, or none if it cannot be read."""
+def _read_file(file: Path, most: float = math.inf) -> list[x509.Certificate]:
+    """Return the certificates in a file of PEM or DER; none if it is unreadable or has too many."""
     try:
         content = file.read_bytes()
+        if content.count(b"-----BEGIN") > most:
+            return []
         if b"-----BEGIN" in content:
             return x509.load_pem_x509_certificates(content)
         return [x509.load_der_x509_certificate(content)]

@@ -24,6 +24,7 @@ def same(one: Installation, other: Installation) -> None:
     """Every row is the same, every object opens, the account is whole and the log verifies."""
     for service in SERVICES:
         before, after = one.rows(service), other.rows(service)
+        before.pop("routine", None)  # when the last backup was made is not restored
         for table, rows in before.items():
             assert after[table] == rows, f"{service}.{table}"
     assert all(other.reads(case, number) for case in CASES for number in range(3))
