@@ -18,7 +18,7 @@ from urllib.parse import parse_qs, urlsplit
 
 from cryptography import x509
 from requests.adapters import HTTPAdapter
-from requests.utils import get_environ_proxies, prepend_scheme_if_needed, select_proxy
+from requests.utils import get_environ_proxies, select_proxy
 
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
 from shared.adapters.clock_system import SystemClock
@@ -150,7 +150,7 @@ def _make_tunnel(host: str, port: int, context: ssl.SSLContext) -> HTTPSConnecti
     proxy = select_proxy(url, get_environ_proxies(url))
     if not proxy:
         return None
-    proxy = prepend_scheme_if_needed(proxy, "http")
+    proxy = proxy if "://" in proxy else f"http://{proxy}"
     place = urlsplit(proxy)
     tunnel = HTTPSConnection(
         place.hostname or "", place.port or 80, timeout=_SECONDS, context=context
