@@ -300,7 +300,7 @@ def build_storage(
         publishing=_publishing(ground.settings),
         scrub_rate=ground.settings.scrub_mib_a_second << 20,
         rules=_rules(ground.settings),
-        is_live=compose.is_live(ground.settings, apart=serve_vault),
+        is_live=_is_storage_live(ground.settings, apart=serve_vault),
         sandbox=open_sandbox(ground.settings),
         others=partial(rewrap_secrets, ground.settings.under_data("keys"), keys),
     )
@@ -308,6 +308,13 @@ def build_storage(
     vault.tend()
     vault.create_case("directory")
     return service, vault
+
+
+def _is_storage_live(settings: Settings, *, apart: bool) -> bool:
+    """Apart, storage is told of no mailbox, and goes by the site's address."""
+    if apart:
+        return compose.is_served(settings) and not settings.rehearsal
+    return compose.is_live(settings, apart=False)
 
 
 def _settle_folders(settings: Settings, units: SqlUnits) -> None:

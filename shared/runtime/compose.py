@@ -435,13 +435,17 @@ def is_live(settings: Settings, *, apart: bool) -> bool:
         return False
     others = settings.dfe_mailbox or settings.ofsted_mailbox or settings.nspcc_mailbox
     if apart:
-        is_served = not is_loopback(urlsplit(settings.base_url).hostname or "")
-        has_real_panel = bool(settings.panel_mailbox) or is_served
+        has_real_panel = bool(settings.panel_mailbox) or is_served(settings)
     elif settings.panel_mailbox or settings.panel_key_file:
         has_real_panel = not uses_built_in_receiver(settings)
     else:
         return False  # It starts a receiver of its own, which makes it a rehearsal.
     return has_real_panel or (bool(others) and not _mail_stays(settings))
+
+
+def is_served(settings: Settings) -> bool:
+    """Return whether the site's address is one that other machines can use."""
+    return not is_loopback(urlsplit(settings.base_url).hostname or "")
 
 
 def uses_built_in_receiver(settings: Settings) -> bool:

@@ -5,4 +5,3 @@ metadata: {name: lockgate-operator, namespace: lockgate}
 data:
   LOCKGATE_DATABASE_URL: postgresql+psycopg://operator@database.example/lockgate?sslmode=verify-full&sslrootcert=/data/keys/ca.pem
   LOCKGATE_BUS_URL: amqps://operator@broker.example:5671/lockgate
-  LOCKGATE_BACKUP_DAYS: "30"

@@ -9,6 +9,7 @@ data:
   LOCKGATE_BLOBS_URL: s3+https://object-store.example/lockgate-objects
   LOCKGATE_KEYRING_URL: s3+https://object-store.example/lockgate-keyring
   LOCKGATE_KEYRING_MIRRORS: s3+https://object-store.example/lockgate-keyring-mirror
+  LOCKGATE_BACKUP_DAYS: "30"
   # LOCKGATE_BACKUP_RECOVERY_KEY_FILE: /data/keys/recovery.key.public
   # LOCKGATE_ROOT_PASSPHRASE_FILE: /data/keys/root.passphrase
   # LOCKGATE_BLOBS_USE_ROLE: "false"
