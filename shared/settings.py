@@ -16,6 +16,7 @@ from urllib.parse import urlsplit
 
 from environs import Env, EnvError
 
+from shared.domain.email_addresses import straighten
 from shared.domain.errors import Invalid
 
 PREFIX = "LOCKGATE_"
@@ -379,6 +380,12 @@ class Settings:
     """The application id with which Lockgate fetches the token."""
     mail_client_secret_file: Path | None = None
     """The file that holds that application's client secret."""
+    backup_days: int = 0
+    """How many days of backups ``lockgate backup nightly`` keeps when it
+    [prunes](runbooks/restore.md#backups). Setup gives a new site ``30``.
+
+    Default: ``0``, so nothing is pruned.
+    """
 
     @property
     def waives_landlock(self) -> bool:
@@ -449,6 +456,11 @@ def is_credential(path: Path) -> bool:
     return bool(folder) and path.parent == Path(folder)
 
 
+def read_variables(names: Iterable[str]) -> dict[str, str]:
+    """Return those of the variables that this process was given, as they were written."""
+    return {name: os.environ[name] for name in names if name in os.environ}
+
+
 def list_unknown_variables(names: Iterable[str]) -> list[str]:
     """Return those of the names that begin like a setting, and are none in this release."""
     known = {variable(name) for name in _READERS}
@@ -507,6 +519,10 @@ def advise_on_address(name: str) -> str:
 
 def _text(default: str) -> Callable[[Env, str], str]:
     return lambda env, name: str(env.str(name, default))
+
+
+def _email(default: str) -> Callable[[Env, str], str]:
+    return lambda env, name: straighten(env.str(name, default))
 
 
 def _file(env: Env, name: str) -> Path | None:
@@ -586,6 +602,7 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "keys_secret_file": _file,
     "root_passphrase_file": _file,
     "backup_recovery_key_file": _file,
+    "backup_days": _count,
     "keyring_url": _url(""),
     "keyring_mirrors": _urls,
     "keyring_snapshot_days": _bounded(0, MOST_SNAPSHOT_DAYS),
@@ -593,7 +610,7 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "keyring_secret_key_file": _file,
     "mail_url": _url(""),
     "mail_password_file": _file,
-    "mail_from": _text("lockgate@localhost"),
+    "mail_from": _email("lockgate@localhost"),
     "clamd_url": _url(""),
     "panel_url": _url("", required_host=True),
     "panel_key_file": _file,
@@ -642,10 +659,10 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "notify_url": _url("", required_host=True),
     "notify_template": _text(""),
     "notify_key_file": _file,
-    "panel_mailbox": _text(""),
-    "dfe_mailbox": _text(""),
-    "ofsted_mailbox": _text(""),
-    "nspcc_mailbox": _text(""),
+    "panel_mailbox": _email(""),
+    "dfe_mailbox": _email(""),
+    "ofsted_mailbox": _email(""),
+    "nspcc_mailbox": _email(""),
     "panel_certificate_file": _file,
     "panel_mail_megabytes": _bounded(_MAIL_MEGABYTES, _MOST_MAIL_MEGABYTES),
     "rehearsal": _flag(default=False),

@@ -2,8 +2,8 @@
 
 The tests are the steps of one story, and run in their order on one machine: 0.5.0 is set up and
 upgraded, with every mishap on the way; then its data is lost, and its mirror moves to a share.
-After each step the reviewer must download the same bytes as before. The last test stands alone:
-a site goes live by today's runbook, and loses its whole machine.
+After each step the reviewer must download the same bytes as before. The last two tests stand alone:
+a site goes live by today's runbook, and loses its whole machine, or is overwritten by ransomware.
 
 It needs root, cgroup2, FUSE and openssh-sftp-server.
 LOCKGATE_TEST_DEBIAN names a folder that keeps the machine's image.
@@ -15,6 +15,7 @@ import os
 import re
 import shlex
 import shutil
+import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -25,7 +26,8 @@ import pytest
 
 from services.commands.demo.stories.client import Player, wait_for
 from services.commands.demo.stories.people import PLAYERS
-from services.commands.demo.stories.story import Story
+from services.commands.demo.stories.story import SEATS, Story
+from shared.adapters.keyring.record import tombstone, tombstone_place
 from tests.builders.deploy.debian import (
     PYTHON,
     Machine,
@@ -37,7 +39,7 @@ from tests.builders.deploy.debian import (
 from tests.builders.deploy.file_server import make_share, serving, with_share
 from tests.builders.deploy.layers import make_certificate
 from tests.builders.project import PROJECT, typed
-from tests.builders.restoring import confirm_holds
+from tests.builders.restoring import CONFIRM_ACCOUNTS, confirm_holds, forget_sessions
 from tests.servers import absent
 
 pytestmark = [pytest.mark.long, pytest.mark.slow]
@@ -61,12 +63,13 @@ MOUNT_SHARE = typed("runbooks/install.md", "The keyring's mirror")
 KEPT_ELSEWHERE = (
     "var/lib/lockgate/keys/root.key",
     "etc/lockgate/root.passphrase",
-    "etc/lockgate/recovery.key.public",
     "root/answers.toml",
     "etc/ssl/site.pem",
     "etc/ssl/site.key",
 )
 """What part 3 of the install runbook has the administrator copy on the day of going live."""
+AFTER_RANSOMWARE = typed("runbooks/restore.md", "After ransomware")
+NO_CERTIFICATE = ""
 NEW_CASE = f"{BASE}/cases/new"
 # Debian starts clamd only beside a main and a daily database, which may be folders.
 SIGNATURES = """
@@ -75,9 +78,10 @@ SIGNATURES = """
 """
 
 
-def answering(script: str) -> str:
-    """Return a script whose questions are answered: yes to the plan, and Enter to the others."""
-    return f"({script.strip()}\n) < <(yes y)"
+def answering(script: str, *first_answers: str) -> str:
+    """Return a script whose first questions get these answers, and all the others yes."""
+    typed_first = "".join(f"echo {shlex.quote(answer)}; " for answer in first_answers)
+    return f"({script.strip()}\n) < <({typed_first}yes y)"
 
 
 @dataclass
@@ -145,14 +149,23 @@ class Site:
     def check(self, *, is_upgraded: bool, was_restored: bool = False) -> None:
         """The site answers, with the right program, and nothing is lost."""
         if was_restored:
-            with self.browsing() as story:
-                confirm_holds(story.players["manager"])
+            self.confirm_access(has_held_accounts=is_upgraded)
         assert self.download() == self.downloaded
         running = self.machine.run("readlink /proc/$(systemctl show -P MainPID lockgate)/cwd")
         has_command = (
             self.machine.root / running.strip()[1:] / "services/commands/upgrade"
         ).exists()
         assert has_command == is_upgraded
+
+    def confirm_access(self, *, has_held_accounts: bool) -> None:
+        """Do what follows a restore. Those of 0.5.0 hold no accounts."""
+        if has_held_accounts:
+            self.run_in_shell(shlex.join([".venv/bin/lockgate", *CONFIRM_ACCOUNTS]))
+            forget_sessions(*self.story.players.values())
+        with self.browsing() as story:
+            confirm_holds(story.players["manager"])
+            if has_held_accounts:
+                confirm_holds(story.players["administrator"], start="/people")
 
     def interrupt(self, script: str, line: str, mishap: str) -> str:
         """Run commands, and cause a mishap as soon as they print a line that begins so."""
@@ -202,7 +215,9 @@ def install(machine: Machine, runbook: Path, release: Path, model: Path, umask: 
     machine.hand_in(model, "/root/model")
     lines = re.findall(r"(?m)^# ((?:sha256sum|tar|make) .*)", runbook.read_text())
     machine.run("\n".join([f"umask {umask}; cd first; export FROM=/root/model", *lines]))
-    (machine.root / "root/answers.toml").write_text(ANSWERS)
+    known = runbook.read_text()
+    answers = [line for line in ANSWERS.splitlines(keepends=True) if line.split()[0] in known]
+    (machine.root / "root/answers.toml").write_text("".join(answers))
 
 
 def trust(machine: Machine) -> None:
@@ -469,12 +484,11 @@ def test_a_lost_machine_is_replaced(folder, image, published, share, monkeypatch
         machine.run(with_share(MOUNT_SHARE, share))
         machine.hand_in(elsewhere, "/root/brought")
         machine.run("cd brought; mv backups /srv/lockgate-backups; mv site.* /etc/ssl; mv * ..")
-        machine.run(f"umask 027; {find_command('restore.md', 'install -D --mode=0644')}")
         trust(machine)
         # It cannot pass a request on, but its log shows who asked.
         machine.run("systemd-run --unit=proxy python3 -m http.server -d /mnt -b 127.0.0.1 3128")
         proxy = "export HTTPS_PROXY=http://127.0.0.1:3128 NO_PROXY=localhost,127.0.0.1"
-        said = site.run(answering(f"umask 027; {proxy}\n{RESTORE}"))
+        said = site.run(answering(f"umask 027; {proxy}\n{RESTORE}", NO_CERTIFICATE))
         assert "new recovery key" not in said
         assert "no mirror on another machine" not in said
         assert len(site.downloaded) == 2
@@ -487,3 +501,68 @@ def test_a_lost_machine_is_replaced(folder, image, published, share, monkeypatch
         site.upload("The family had moved by the fourth visit.")
         led_to = machine.run("curl -so /dev/null -w '%{redirect_url}' http://localhost/today")
         assert led_to == f"{BASE}/today"
+
+
+def open_further_case(site: Site) -> Story:
+    """Open a case that has a partner who can confirm its destruction."""
+    with site.browsing() as first:
+        case = Story(first.players, print, people=first.people)
+        case.open_case()
+        case.appoint("la-partner", SEATS["la-partner"])
+    return case
+
+
+def destroy(site: Site, case: Story) -> bytes:
+    """Have two people destroy a case, and return its certificate."""
+    manager, partner = case.players["manager"], case.players["la-partner"]
+    api = f"/library/api/v1/cases/{case.case}/destruction"
+    with site.browsing():
+        holds = [
+            hold["id"] for hold in wait_for("holds", lambda: partner.api("GET", f"{api}/holds"))
+        ]
+        proposed = manager.api("POST", api, json={"reason": "erasure-ordered", "answered": holds})
+        form = {"proposal": proposed["destruction"]["proposal"], "reference": case.reference}
+        partner.api("POST", f"{api}/confirm", json=form | {"answered": holds})
+        return wait_for(
+            "the certificate", lambda: manager.call("GET", f"{api}/certificate")
+        ).content
+
+
+def test_a_site_is_restored_after_ransomware(folder, image, published, share, monkeypatch):
+    """The snapshot is older than two destructions and a rotation, and has a planted tombstone.
+
+    The backup knows of the first destruction, and only its certificate knows of the second.
+    """
+    runbook = PROJECT / "docs/runbooks/install.md"
+    with boot_copy(image, folder / "attacked") as machine, serving(machine):
+        install(machine, runbook, folder / "new", published[1], "022")
+        machine.run(with_share(MOUNT_SHARE, share))
+        site = go_live(machine, folder, monkeypatch)
+        early, late = open_further_case(site), open_further_case(site)
+        snapshot = machine.root / "srv/snapshot"
+        shutil.copytree(share, snapshot)
+        (snapshot / f"{tombstone_place(site.story.case)}=").write_bytes(tombstone(site.story.case))
+        destroy(site, early)
+        machine.run("systemctl start lockgate-backup.service")
+        certificate = destroy(site, late)
+        assert json.loads(certificate)["fields"]["snapshots_expire_on"]
+        (machine.root / "root/late.json").write_bytes(certificate)
+        site.run_in_shell(".venv/bin/lockgate keys rotate-root")
+        machine.run("cp /var/lib/lockgate/keys/root.key* /etc/lockgate/root.passphrase .")
+
+        machine.run("systemctl stop lockgate; find /var/lib/lockgate -type f -exec shred {} +")
+        subprocess.run(["find", share, "-type", "f", "-exec", "shred", "{}", "+"], check=True)
+        # What is left is made into a clean machine with a new, empty share.
+        machine.run("rm -r /var/lib/lockgate /etc/lockgate; chown -R lockgate /srv/snapshot")
+        subprocess.run(["find", share, "-mindepth", "1", "-delete"], check=True)
+
+        answers = ("late.json", NO_CERTIFICATE, "y", "planted", "Ann Example", "Raj Example")
+        said = site.run(answering(AFTER_RANSOMWARE, *answers))
+        assert "destroyed again, as its certificate says" in said
+        site.check(is_upgraded=True, was_restored=True)
+        site.upload("The officer called again, and spoke to a neighbour.")
+        site.follow_checks("runbooks/restore.md", "Afterwards")
+        for keyring in (share, machine.root / "var/lib/lockgate/keyring"):
+            with_keys = {key.parts[1] for key in list_keys(keyring)}
+            assert site.story.case in with_keys
+            assert not with_keys & {early.case, late.case}

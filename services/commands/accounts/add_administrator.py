@@ -6,12 +6,12 @@ from contextlib import contextmanager
 from services.hosting import standalone
 from services.hosting.composition import compose_site, read_panel, system_clock
 from services.hosting.embedded import alone, panel_receiver
-from services.intake.people.domain import OPERATOR, index_form
+from services.intake.people.domain import OPERATOR
 from services.intake.people.handlers import directory
+from services.intake.people.handlers.addresses import find_person
 from services.intake.people.handlers.credentials import end_credentials
 from services.intake.people.handlers.reviewer_tokens import Ending
 from services.intake.people.ports import Desk
-from services.intake.people.records import Person
 from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid
 from shared.settings import Settings
@@ -55,15 +55,15 @@ def reset_link(settings: Settings, email: str) -> str:
 def reset_secret(people: Desk, email: str) -> str:
     """Its secret; raises Invalid ``person-missing``, Conflict ``person-inactive``."""
     with people.uow_factory() as uow:
-        found = uow.find(Person, email_index=people.key.digest("email", index_form(email)))
-        if not found:
+        person = find_person(email, uow, people.key)
+        if person is None:
             raise Invalid("person-missing", "Nobody signs in with this address. Look under People.")
-        person, vault, clock = found[0].id, people.vault, people.clock
+        vault, clock = people.vault, people.clock
         end_credentials(
-            person, Ending.ACCOUNT_RESET, by=OPERATOR, uow=uow, vault=vault, clock=clock
+            person.id, Ending.ACCOUNT_RESET, by=OPERATOR, uow=uow, vault=vault, clock=clock
         )
         secret = directory.invite(
-            person,
+            person.id,
             uow=uow,
             key=people.key,
             clock=people.clock,

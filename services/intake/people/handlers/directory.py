@@ -18,6 +18,7 @@ from services.intake.people.handlers import (
     team_leavers,
 )
 from services.intake.people.handlers.account_changes import agreements, changes, links
+from services.intake.people.handlers.addresses import check_is_free
 from services.intake.people.handlers.restore_holds import lift_account_hold
 from services.intake.people.handlers.reviewer_tokens import Ending
 from services.intake.people.handlers.signing_in import sessions, throttle
@@ -132,6 +133,7 @@ def add_person(
     contact = _seal_contact(person, known_as, address, vault, by="intake")
     if agency:
         uow.get(Agency, agency)
+    check_is_free(address, uow, key)
     uow.add(person)
     sessions.announce(person, uow)
     _announce_contact(person, contact, uow)
@@ -159,6 +161,7 @@ def change_contact(
     """
     address, known_as = domain.clean_email(email), domain.clean_name(name)
     person = _account(person_id, uow)
+    check_is_free(address, uow, key, owner=person.id)
     was = view(person, vault)
     sealed_name, sealed_email = sealed(known_as, address, vault)
     changed = replace(
