@@ -54,15 +54,23 @@ def reseal(case: str, *, background: bool) -> None:
 def status() -> None:
     """Print the root key's id, the copies of the keyring, and the state of each rotation."""
     from services.commands.key_operations import describe_kept_root, open_vault
+    from services.storage.domain.key_sets import case_of
+    from services.storage.maintenance.old_root_keys import is_old_root_in_use
+    from services.storage.sealing.case_keys import DIRECTORY
 
     with open_vault() as (vault, jobs):
         click.echo(f"root key  {vault.ring.keys.root_id}")
         if kept := describe_kept_root(vault):
             click.echo(f"          {kept}")
+        elif is_old_root_in_use(vault):
+            click.echo(
+                "          some keys need an older root key, so keep it until a rotation ends"
+            )
         click.echo(f"keyring   {', '.join(vault.ring.keyring.copies)}")
         for copy in vault.ring.keyring.away():
             click.echo(f"          {copy} does not answer, or cannot accept a key")
-        click.echo(f"          {len(vault.ring.keyring.cases())} cases")
+        cases = set(map(case_of, vault.ring.keyring.cases())) - {DIRECTORY}
+        click.echo(f"          {len(cases)} cases")
         for case in vault.outstanding():
             click.echo(f"outstanding: {case} is destroyed but not yet erased in every copy")
         for job in jobs.listed():

@@ -34,6 +34,7 @@ from services.hosting.identity import (
     rewrap_secrets,
     signing_key,
 )
+from services.hosting.lost_data import refuse_used_keyring
 from services.hosting.safeguards import open_safeguards, requires_landlock
 from services.hosting.statements import load_statements
 from services.intake import queue_names
@@ -57,7 +58,6 @@ from services.storage.domain.records import CaseKey, UnmovedKey
 from services.storage.domain.retention import Rules
 from services.storage.handlers.audit import viewings
 from services.storage.handlers.reader import released
-from services.storage.sealing.case_keys import DIRECTORY
 from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.log import Log
 from services.storage.transparency.publishing import Publishing
@@ -80,7 +80,7 @@ from shared.crypto.keys import public_key_from_pem, public_key_to_pem
 from shared.crypto.notes import NoteSigner
 from shared.crypto.recipients import Recipient
 from shared.domain.access.policy import Target
-from shared.domain.errors import Conflict, Invalid
+from shared.domain.errors import Invalid
 from shared.observe import trace
 from shared.observe.log import logger
 from shared.observe.sandbox import CountedSandbox
@@ -333,13 +333,8 @@ def _settle_folders(settings: Settings, units: SqlUnits, keyring: Keyring) -> No
         is_empty, has_unmoved_keys = not uow.count(CaseKey), uow.count(UnmovedKey) > 0
     if is_empty or has_unmoved_keys:
         compose.make_own_folders(settings)
-    # The directory's key is made first, and reaches the keyring a moment before the database.
-    if is_empty and {*keyring.cases(), *keyring.graves()} - {DIRECTORY}:
-        raise Conflict(
-            "site-data-lost",
-            "The database is empty, but the keyring or its mirror holds the keys of a site. Mount "
-            "the data's disk, or restore the site: docs/runbooks/restore.md",
-        )
+    if is_empty:
+        refuse_used_keyring(keyring)
     compose.keep_folders(settings)
 
 

@@ -28,6 +28,7 @@ from services.hosting.composition import (
     warn_without_landlock,
     write_sender_key,
 )
+from services.hosting.lost_data import refuse_lost_data_folder
 from services.hosting.monitoring import loops_ready, of_worker, watched
 from services.hosting.restore_marker import check_ready
 from services.hosting.worker import Worker, open_worker
@@ -51,6 +52,7 @@ def panel_receiver(settings: Settings) -> Iterator[Settings]:
     """Settings that know a Panel: those given, or for a rehearsal a receiver of our own."""
     # Before the key for packs is made, which would stand in the way of a restore.
     _refuse_lost_root_file(settings)
+    refuse_lost_data_folder(settings)
     if settings.panel_mailbox:
         with data_folder():
             write_sender_key(settings)  # what the Panel can check a manifest with

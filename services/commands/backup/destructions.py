@@ -44,12 +44,25 @@ def gather_evidence(files: Collection[Path], settings: Settings, *, asks: bool) 
     """
     found = list(files)
     if asks and settings.keyring_snapshot_days and not found:
+        found = _ask_for_certificates()
+    return Evidence({str(file): _read_certificate(file) for file in found}, asks)
+
+
+def _ask_for_certificates() -> list[Path]:
+    files = []
+    try:
         while reply := click.prompt(_ASK_FOR_CERTIFICATE, default="", show_default=False).strip():
             if Path(reply).is_file():
-                found.append(Path(reply))
+                files.append(Path(reply))
             else:
                 click.echo("There is no such file.", err=True)
-    return Evidence({str(file): _read_certificate(file) for file in found}, asks)
+    except click.Abort as error:
+        raise Invalid(
+            "certificate-file",
+            "Nothing has been restored. A script gives each later certificate with --certificate "
+            f"FILE, or an empty line as its input if there is none: {_GUIDE}",
+        ) from error
+    return files
 
 
 def _read_certificate(file: Path) -> bytes:

@@ -8,7 +8,7 @@ from services.commands.backup import command, pruning
 from services.commands.backup.manifests import Manifest
 from services.commands.backup.opening import open_backups
 from services.storage.maintenance.routines import BACKUP, FSCK
-from shared.domain.errors import Corrupt
+from shared.domain.errors import Corrupt, Invalid
 from shared.settings import Settings
 
 Say = Callable[[str], None]
@@ -16,6 +16,8 @@ Say = Callable[[str], None]
 
 def back_up(settings: Settings, place: Path, say: Say) -> Manifest:
     """Return a new backup of which every byte was read back. Raises as ``make`` and ``verify``."""
+    if not place.is_dir():  # a mistyped path would count as a good night for ever
+        raise Invalid("backup-missing", f"There is no folder {place}. Mount it, or make it first.")
     try:
         manifest = _make_and_verify(settings, place, say)
     except Corrupt as error:

@@ -21,6 +21,7 @@ from shared.runtime import compose
 from shared.settings import Settings
 
 _PROBE = "doctor/probe"
+_IF_NEW = "If it is meant to be a new copy, run lockgate make-buckets --new-copy."
 _GUIDE = "docs/runbooks/deployments.md#s3"
 _LOCKS = {
     Lock.ENFORCED: "enforced: the store kept a probe that we tried to destroy",
@@ -131,7 +132,9 @@ def _explain(error: Unavailable | Corrupt) -> str:
     if isinstance(number, int):
         return f"Its folder cannot be used. {advice(OSError(number, ''))}"
     if answer == "NoSuchBucket":
-        return "The bucket does not exist. Check its name. If it is new, run lockgate make-buckets."
+        return f"The bucket does not exist. Check its name. {_IF_NEW}"
+    if error.facts.get("is_absent"):
+        return f"Its folder is empty, or its disk or share is not mounted. Mount it. {_IF_NEW}"
     if answer:
         return f"Its store answered {answer}. Check the access key and its rights: {_GUIDE}."
     return error.message

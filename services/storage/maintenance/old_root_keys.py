@@ -38,7 +38,7 @@ def retire_kept_roots(vault: Custody) -> None:
         return
     # After a restore, the root key or the keyring may be of another day than the database.
     # The next rotation then brings them together, and takes the old keys with its own.
-    if kept.job.target != vault.ring.keys.root_id or _is_old_root_in_use(vault):
+    if kept.job.target != vault.ring.keys.root_id or is_old_root_in_use(vault):
         return
 
     def retire(uow: UnitOfWork) -> None:
@@ -53,7 +53,8 @@ def retire_kept_roots(vault: Custody) -> None:
     vault.turns.write(retire)
 
 
-def _is_old_root_in_use(vault: Custody) -> bool:
+def is_old_root_in_use(vault: Custody) -> bool:
+    """Return whether any key of a case is wrapped by another root key than the current one."""
     keys, keyring = vault.ring.keys, vault.ring.keyring
     current = keys.root_id
     records = (

@@ -57,7 +57,13 @@ class RootRotation:
         self._walks: dict[str, _Walk] = {}
 
     def start(self, actor: str) -> Job:
-        """A job, or the one that runs already."""
+        """A job, or the one that runs already. Raises Unavailable while a copy is away."""
+        if away := self._ring.keyring.away():
+            raise Unavailable(
+                "keyring-unavailable",
+                "A copy of the keyring does not answer. Rotate the root key once it does.",
+                copy=away[0],
+            )
         source = self._ring.keys.root_id
         return self._turns.write(
             lambda uow: jobs.start(

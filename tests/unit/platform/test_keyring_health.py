@@ -150,7 +150,7 @@ def test_the_doctor_says_that_a_folder_is_not_prepared(vault, mirror):
     unmount(mirror)
     found = checks.keyring(load_settings())
     assert found.verdict == BROKEN
-    assert "Mount its disk. If it is a new one, run lockgate make-buckets." in found.finding
+    assert "Mount it. If it is meant to be a new copy, run lockgate make-b" in found.finding
 
 
 def test_a_bucket_that_is_not_there_is_named_and_then_filled(vault, mirror, s3_place):

@@ -16,6 +16,7 @@ from services.storage.maintenance.keyring_watch import KeyringWatch
 from shared.adapters.keyring.blobs import BlobKeyring
 from shared.adapters.keyring.stores import ErasableFolder
 from shared.domain.errors import Conflict, Refused, Unavailable
+from shared.files.durable import keep_first
 from shared.ports.vault import Actor, ObjectContext
 from shared.runtime import compose
 from shared.settings import Settings, load_settings
@@ -210,3 +211,22 @@ def test_a_bucket_is_reached_through_the_proxy(settings, monkeypatch):
     listening.join()
     assert heard[0].startswith(b"CONNECT keys.invalid:443")
     assert b"Basic YW5uOnB3" in heard[0]
+
+
+def test_a_refused_start_leaves_nothing_in_the_way_of_a_restore(settings):
+    """Somebody has put the root key back, and starts the site before restoring it."""
+    root_key = compose.root_file(settings).read_bytes()
+    shutil.rmtree(settings.data_dir)
+    settings.under_data("keys").mkdir(parents=True, mode=0o700)
+    keep_first(compose.root_file(settings), root_key)
+    refused = CliRunner().invoke(cli, ["add-administrator", "Pat Example", "pat@example.org"])
+    assert "site-data-lost" in refused.output
+    assert list(settings.data_dir.rglob("*.pem")) == []
+
+
+def test_no_rotation_begins_while_a_mirror_is_away(settings, mirror):
+    """It would fail with the root key already replaced, and the safe copy out of date."""
+    root_key = compose.root_file(settings).read_bytes()
+    unmount(mirror)
+    assert CliRunner().invoke(cli, ["keys", "rotate-root"]).exit_code == 1
+    assert compose.root_file(settings).read_bytes() == root_key
