@@ -33,6 +33,7 @@ from services.redaction.proof.pdfs.raw import names
 from services.redaction.proof.pdfs.signature import signature_of
 from services.redaction.proof.pdfs.specimen import Line, reads_alike
 from services.redaction.proof.recognition import libtesseract, model_client
+from services.redaction.proof.recognition.leader_dots import erase_leader_dots
 from services.redaction.proof.recognition.placed_words import LEVEL, UNKNOWN, Cut, Word
 from services.redaction.proof.recognition.rotated_and_faint import find_astray
 from services.redaction.proof.registered.search import View
@@ -302,6 +303,7 @@ def _pdf_pages(data: bytes, proved: Collection[bytes] = ()) -> Iterator[Image.Im
 def drawn(page: Any) -> Image.Image:
     """A page of a PDF in grey, as the engine gets it."""
     picture: Image.Image = page.render(scale=DPI / 72, grayscale=True, may_draw_forms=True).to_pil()
+    erase_leader_dots(page, picture)
     return picture
 
 
