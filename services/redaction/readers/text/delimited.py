@@ -2,6 +2,7 @@
 
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly
 from services.redaction.readers.base.tables import MAX_CELLS, MAX_ROWS, Tables, check_size
+from services.redaction.readers.text.entities import read_entities
 from services.redaction.readers.text.plain import decode
 from shared.domain.file_types.delimited import delimiter_of, records
 from shared.ports.program import ProgramSource
@@ -17,7 +18,8 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
     lines = text.count("\n") + 1
     if lines > MAX_ROWS or lines + text.count(delimiter) > MAX_CELLS or len(text) > MAX_TEXT:
         _count(text, delimiter)
-    Tables(assembly).add(records(text, delimiter))
+    rows = records(text, delimiter)
+    Tables(assembly).add((list(map(read_entities, row)) for row in rows) if "&" in text else rows)
 
 
 def _count(text: str, delimiter: str) -> None:

@@ -11,6 +11,7 @@ from xml.etree.ElementTree import Element
 from services.redaction.readers.base.fills import name_fills
 from services.redaction.readers.office.cell_formats.cell_values import CellFormats, strikes
 from services.redaction.readers.office.drawings import Box
+from services.redaction.readers.text.entities import read_entities
 from shared.office.colours import WHITE, Colour
 from shared.office.crossed_out import has_struck, note_struck, struck
 from shared.office.formatting import Format, add_sign, describe_runs, tag_run
@@ -101,7 +102,8 @@ def _runs(element: Element, font: str, tag: _Tagger | None = None) -> str:
 
 
 def _unescaped(text: str) -> str:
-    """Text whose control characters the format spells out: a line's end is ``_x000D_``."""
+    """Text without entities, and without the format's own codes: a line's end is ``_x000D_``."""
+    text = read_entities(text)
     return _ESCAPED.sub(lambda code: chr(int(code[1], 16)), text) if "_x" in text else text
 
 
