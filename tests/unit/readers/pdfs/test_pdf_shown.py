@@ -100,6 +100,23 @@ def test_signs_of_symbol_and_powers_of_ten_keep_their_meaning(read):
     assert shown == "50 \u00b5g, \u2265 39\u00b0C, 40 \u00d7 10^9"
 
 
+@pytest.mark.parametrize(
+    ("power", "size", "after", "said"),
+    [("5", 10, "", "10^5"), ("9", 7, "/L", "10^9/L"), ("-5", 7, " g", "10^-5 g")],
+)
+def test_a_power_of_ten_is_read_whatever_its_size_sign_and_unit(read, power, size, after, said):
+    """A line that is typed again has only what was read."""
+    page = canvas.Canvas(out := io.BytesIO(), invariant=1)
+    text = page.beginText(60, 720)
+    for piece, points, rise in (("Count 4 x 10", 12, 0), (power, size, 4.5), (after, 12, 0)):
+        text.setFont("Helvetica", points)
+        text.setRise(rise)
+        text.textOut(piece)
+    page.drawText(text)
+    page.save()
+    assert read(out.getvalue()).reading.text == f"Count 4 x {said}"
+
+
 def test_the_font_that_stands_in_for_symbol_and_wingdings_shows_the_signs_of_both():
     """LibreOffice stores the code that was typed, as a letter or as a private character."""
     signs = signs_in_pdf("CAAAAA+OpenSymbol")

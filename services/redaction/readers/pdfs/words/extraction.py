@@ -29,7 +29,12 @@ from services.redaction.readers.pdfs.words.rotated_text import (
     with_doubles,
     with_slanted,
 )
-from services.redaction.readers.pdfs.words.signs import is_typed_word, signs_in_pdf, with_powers
+from services.redaction.readers.pdfs.words.signs import (
+    POWER_RISE,
+    is_typed_word,
+    signs_in_pdf,
+    with_powers,
+)
 from shared.office.symbol_fonts import JOINED, settled
 
 _INVISIBLE_MODES = frozenset((3, 7))
@@ -405,6 +410,9 @@ class _Reader:
                 apart = style.hidden != before.hidden or _is_apart(ink, left, bottom)
                 apart |= style.edge > before.edge and left >= before.edge - SLACK  # the next cell
             raised = style is not before and _is_note_mark(letters[index - first], style, before)
+            # A power of ten is a word of its own, of any size, until `with_powers` joins it again.
+            raised |= letters.endswith("10", 0, index - first) and _is_above(style, before)
+            raised |= letters.endswith("10", 0, begin - first) and _is_above(before, style)
             # Some fonts tell no true size, so a letter is at least as large as its ink.
             size = max(style.points, top - bottom, right - left)
             is_letter = letters[index - first].isalnum()
@@ -639,6 +647,11 @@ class _Reader:
         if 0 < max(across, down) < _TINY or 0 < min(across, down) < _TINY / 2:
             self._found.warnings.add("tiny-text")
         return False
+
+
+def _is_above(style: _Style, other: _Style) -> bool:
+    """Whether letters are raised so far above others that no uneven line explains it."""
+    return other.low + POWER_RISE * (other.high - other.low) < style.low < other.high
 
 
 def _is_note_mark(letter: str, style: _Style, before: _Style) -> bool:

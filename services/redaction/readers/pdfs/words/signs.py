@@ -1,5 +1,6 @@
 """Signs in a PDF that are not what is stored: letters of a font of signs, and powers of ten."""
 
+import re
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from functools import lru_cache
@@ -9,6 +10,9 @@ from shared.office.superscripts import levelled, raised
 from shared.office.symbol_fonts import in_font, signs_of
 
 _PRIVATE = 0xF000
+POWER_RISE = 0.2
+"""Of the height of a line: a figure so far above a ten is its power, even if it is not small."""
+_ENDS_IN_POWER = re.compile(r"10\^\D?\d+\Z")
 _SMALL, _RAISED, _TOUCHING = 0.8, 0.1, 0.2  # of the height of a line
 _OF_WINGDINGS = frozenset(b"JLlnoqruvx\xa1\xa7\xa8\xd8") | frozenset(range(0xDF, 0x100))
 """Codes of both fonts that are far more often a bullet, a box or an arrow than mathematics."""
@@ -56,6 +60,11 @@ def with_powers(words: list[RawWord]) -> list[RawWord]:
                 found[-1] = replace(ten, text=power, x1=word.x1, items=ten.items | word.items)
                 found[-1].y0 = min(ten.y0, word.y0)
                 continue
+        elif _ENDS_IN_POWER.search(ten.text) and found and _goes_on(ten, word):
+            found[-1] = replace(
+                ten, text=ten.text + word.text, x1=word.x1, items=ten.items | word.items
+            )
+            continue
         found.append(word)
     return found
 
@@ -64,4 +73,13 @@ def _is_raised(word: RawWord, before: RawWord) -> bool:
     high = before.y1 - before.y0
     small = word.y1 - word.y0 < _SMALL * high
     above = before.y0 < word.y1 < before.y1 - _RAISED * high
-    return small and above and abs(word.x0 - before.x1) < _TOUCHING * high
+    is_clearly_above = before.y0 < word.y1 < before.y1 - POWER_RISE * high
+    is_touching = abs(word.x0 - before.x1) < _TOUCHING * high
+    return is_touching and ((small and above) or is_clearly_above)
+
+
+def _goes_on(power: RawWord, word: RawWord) -> bool:
+    """Whether a sign such as that of "/L" follows a power without a space."""
+    high = power.y1 - power.y0
+    is_touching = max(abs(word.x0 - power.x1), abs(word.y1 - power.y1)) < _RAISED * high
+    return is_touching and not word.text[0].isalnum()
