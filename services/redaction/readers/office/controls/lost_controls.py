@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 from xml.etree.ElementTree import Element
 
-from services.redaction.readers.office.controls.sheet_ticks import find_cell
+from services.redaction.readers.office.controls.sheet_ticks import find_cell, ticks
 from shared.office.xml_tree import parse_xml
 
 _BEGIN, _SHEET_NAME, _DRAWING, _CONTINUED, _OBJECT = 0x809, 0x85, 0xEC, 0x3C, 0x5D  # MS-XLS 2.3
@@ -25,6 +25,7 @@ _TABLE = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
 _CONTROL = "{urn:oasis:names:tc:opendocument:xmlns:drawing:1.0}control"
 _FORM = "{urn:oasis:names:tc:opendocument:xmlns:form:1.0}"
 _WITHOUT_ANSWER = frozenset(_FORM + name for name in ("button", "fixed-text", "frame"))
+_SHEET_CONTROL = re.compile(r"xl/activeX/[^/]*\.xml")
 _WORD_CONTROL = re.compile(r"word/activeX/[^/]*\.xml")
 
 
@@ -40,6 +41,8 @@ def list_sheet_controls(data: bytes, file_type: str) -> list[Control]:
     """Return the controls of a workbook that may hold an answer."""
     if file_type == "xls":
         return list(_find_in_xls(data))
+    if file_type == "xlsb":
+        return list(_find_in_xlsb(data))
     return list(_find_in_ods(data)) if file_type == "ods" else []
 
 
@@ -108,6 +111,16 @@ def _find_anchor(drawing: bytearray) -> tuple[int, int]:
     numbers = (_read_number(anchors[-1][start : start + 2]) for start in range(0, 16, 2))
     left, inset, top, down, right, _, bottom, reach = numbers
     return find_cell((left, inset // 16, top, down // 13, right, 0, bottom, reach // 13))
+
+
+def _find_in_xlsb(data: bytes) -> Iterator[Control]:
+    """Its drawings are those of an xlsx file. Which sheet has one is said only in binary parts."""
+    with zipfile.ZipFile(io.BytesIO(data)) as package:
+        for name in package.namelist():
+            if _SHEET_CONTROL.fullmatch(name):
+                yield Control()
+            elif name.endswith(".vml"):
+                yield from (Control() for _ in ticks(package.read(name).decode("latin-1")))
 
 
 def _find_in_ods(data: bytes) -> Iterator[Control]:
