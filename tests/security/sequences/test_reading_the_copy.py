@@ -260,17 +260,18 @@ def _write_with_picture(where):
     return saved.getvalue()
 
 
-@pytest.mark.parametrize(("where", "files"), [("sentence", 1), ("header", 2)])
-def test_a_picture_that_leaves_only_as_a_file_of_its_own_is_shown_to_her(case, where, files):
+@pytest.mark.parametrize("where", ["sentence", "header"])
+def test_a_papers_picture_is_no_further_copy_for_her_to_read(case, where):
     """The copy has no running header. A picture that stands on its pages is seen there."""
     hand_in(case, REPORT, _write_with_picture(where), "docx")
     reader = PaperCheck(case, REPORT, "approver").press("show", audience=AUDIENCES["father"])
-    assert len(reader.page.xpath("//*[@data-copy]")) == files
+    assert len(reader.page.xpath("//*[@data-copy]")) == 1
 
 
-def test_a_picture_in_a_papers_comment_stays_out_with_the_comment(case):
+@pytest.mark.parametrize("where", ["comment", "header"])
+def test_a_picture_in_a_papers_comment_or_header_stays_out_with_it(case, where):
     """It would otherwise leave as a file of its own."""
-    hand_in(case, REPORT, _write_with_picture("comment"), "docx")
+    hand_in(case, REPORT, _write_with_picture(where), "docx")
     PaperCheck(case, REPORT, "approver").approve("reviewer")
     with case.exchange.units() as uow:
         editions = uow.find(Edition, document=case.make_id(REPORT), state=EditionState.PROVED)

@@ -62,6 +62,8 @@ def place_picture(assembly: Assembly, data: bytes, placed: Placement) -> str:
     if placed.covered:
         assembly.warn("picture-covered")
         return write_note("[picture left out: the sender covered it]")
+    if placed.margin and assembly.formatting.is_paper:
+        return _LEFT_OUT  # with the running header, or it would leave as a file of its own
     if shown not in notes:
         kind, data = crop_picture(data, placed) if assembly.attachments < _MOST_PARTS else ("", b"")
         assembly.warn("pictures-apart" if kind else "images-left-out")
