@@ -28,6 +28,12 @@ def line(text: str, properties: str = "", more: str = "") -> str:
     return f"<w:p>{more}{''.join(runs)}</w:p>"
 
 
+def tabbed(text: str) -> str:
+    """Return a Word paragraph with a real tab for each one in the text."""
+    runs = "<w:r><w:tab/></w:r>".join(run(piece) for piece in text.split("\t"))
+    return f"<w:p>{runs}</w:p>"
+
+
 def table(rows: list[list[str]], properties: str = "") -> str:
     """A Word table; a cell is "text" or "text#fill"."""
 

@@ -33,6 +33,8 @@ _DIGEST = "search-index-digest"
 _FORM = b"with cells "  # before a finished digest
 _GUESSES, _NOTES = ".guesses", ".notes"  # after an edition's id
 _FEWEST_WORDS = 100  # more than an edition says of its own accord
+_UNPLACED = re.compile(r"position\s+not\s+shown\]")
+_LAST_TICK = re.compile(r"(?:\A|\S )[xX\u221a\u2713-\u2718]\Z")
 _NEUTRAL_TITLE = re.compile(r"Redacted (document|attachment)( [A-Z]-\d+)?")
 
 
@@ -131,7 +133,7 @@ class Indexer:
         }
 
     def _seal_digest(self, index: SearchIndex, batch: list[Page], text: str) -> bytes | None:
-        """The digest after these pages; None for too few words, or an index begun without one."""
+        """The digest after these pages; None if the words tell too little, or if begun without."""
         if index.done and not index.sealed_digest:
             return None
         digest = bytes(32)
@@ -141,7 +143,7 @@ class Indexer:
             digest = hashlib.sha256(digest + pixels.encode(errors="replace")).digest()
         if batch[-1].number == batch[-1].count:
             whole = _NEUTRAL_TITLE.sub("", (self.text(index) if index.done else "") + text)
-            if len(whole.split()) < _FEWEST_WORDS:
+            if len(whole.split()) < _FEWEST_WORDS or _has_lost_places(whole):
                 return None
             words = _keep_cells(whole).encode(errors="replace")
             digest = _FORM + hashlib.sha256(digest + words).digest()
@@ -195,6 +197,12 @@ class Indexer:
             for segment in segments:
                 uow.add(segment)
             uow.commit()
+
+
+def _has_lost_places(text: str) -> bool:
+    """Whether a copy has a mark that stands in no column: another source may have it elsewhere."""
+    lines = (line.rstrip() for line in re.split(f"[\n{PAGE_END}]", text) if "\t" not in line)
+    return bool(_UNPLACED.search(text)) or any(_LAST_TICK.search(line[-3:]) for line in lines)
 
 
 def _keep_cells(text: str) -> str:

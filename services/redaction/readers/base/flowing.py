@@ -5,6 +5,7 @@ Styles, lines that are wholly bold, and places where a page began, are noted bes
 """
 
 from bisect import bisect_right
+from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from types import MappingProxyType
@@ -20,6 +21,7 @@ from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import Assembly, clean
 from services.redaction.readers.base.fills import name_fills
 from services.redaction.readers.base.formatting_record import UNSTYLED
+from services.redaction.readers.base.tabbed_ticks import TabbedColumn
 from shared.office.colours import Colour
 from shared.office.formatting import add_sign, strip_signs
 from shared.office.notes import write_note
@@ -73,7 +75,7 @@ def add_table(assembly: Assembly, table: Table) -> None:
     number = assembly.new_table()
     assembly.formatting.add_widths(number, table.widths)
     widest = max(([place for place, _ in row.cells] for row in table.rows), key=len, default=[])
-    for row in note_fills(table.rows):
+    for row in note_fills(_note_tabbed_ticks(table.rows)):
         order = _in_columns(row, widest)
         cells = [() if at is None else row.cells[at][1] for at in order]
         styles = [_FREE if at is None else row.styles[at] for at in order] if row.styles else []
@@ -158,6 +160,23 @@ def note_fills(rows: Sequence[Row]) -> Sequence[Row]:
         else:
             parts.append(Paragraph(note))
     return [row._replace(cells=noted) for row, noted in zip(rows, cells, strict=True)]
+
+
+def _note_tabbed_ticks(rows: Sequence[Row]) -> list[Row]:
+    """The rows with a note after each tick that was placed with tabs under a heading."""
+    columns = defaultdict[int, TabbedColumn](TabbedColumn)
+
+    def note(part: Paragraph | Table, place: int) -> Paragraph | Table:
+        if isinstance(part, Table):
+            return part
+        return part._replace(text=columns[place].note_ticks(part.text, part.style))
+
+    return [
+        row._replace(
+            cells=[(place, [note(part, place) for part in cell]) for place, cell in row.cells]
+        )
+        for row in rows
+    ]
 
 
 def note_empty_answers(rows: Sequence[Row]) -> list[Row]:

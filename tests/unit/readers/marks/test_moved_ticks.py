@@ -136,3 +136,20 @@ def test_another_sentence_highlighted_makes_a_file_different(room, read, sandbox
     assert [two.text[start:end] for start, end in match.differences] == ["seen", "at", "home"] * 2
     copies = [build_text_edition(reading, [], title=TITLE) for reading in (one, two, one)]
     assert find_repeats(room, sandbox, copies) == {"ed-2": "ed-0"}
+
+
+@pytest.mark.parametrize("is_in_cell", [True, False])
+def test_forms_whose_ticks_lost_their_places_are_not_called_the_same(
+    room, read, sandbox, is_in_cell
+):
+    """Their copies have the same words, but the sources do not say the same."""
+    prose = made.line("The family was seen at home on a visit in this term. " * 10)
+
+    def make_copy(tabs: str) -> bytes:
+        heading, answer = made.tabbed("Mother\tFather"), made.tabbed(f"Seen{tabs}X")
+        form = heading + made.line("At the first visit") + answer
+        if is_in_cell:
+            form = made.table([["Who", heading], ["First visit", answer]])
+        return build_text_edition(read(files.docx(prose + form)).reading, [], title=TITLE)
+
+    assert find_repeats(room, sandbox, [make_copy("\t"), make_copy("\t\t")]) == {}
