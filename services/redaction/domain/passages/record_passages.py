@@ -35,7 +35,7 @@ Range = tuple[int, int]
 _NEW_ENTRY = re.compile(rf"\n(?={ENTRY_OPENING})")
 _FEWEST_WORDS = 20  # a scanned page with fewer is taken for a picture
 _MAIN_TEXT = "Main text"
-_NOTE_PARTS = frozenset({"Footnote", "Endnote", "Comment", "Annotation"})
+_NOTE_PARTS = frozenset({"Footnote", "Endnote", "Comment", "Annotation", "Long answers"})
 _UNDER_ALL_HEADINGS = 1000  # the level of a table's heading row
 
 

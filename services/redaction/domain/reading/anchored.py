@@ -14,6 +14,7 @@ Range = tuple[int, int]
 
 _WORD = re.compile(r"\w+")
 _NUMBER = re.compile(r"\[\d+\]")
+_ANSWER = re.compile(r"\[answer \d+\]")
 _CLOSING = re.compile(r"(?:[.,;:!?)\"'\u201d\u2019 ]|\[(?:\d+|comment)\])*")
 _CAPTION = re.compile(
     r"(?i)(?:fig(?:ure|\.)?|photo(?:graph)?|picture|image|table|chart|diagram)"
@@ -68,6 +69,8 @@ def _list_hanging(reading: Reading) -> Iterator[tuple[Range, Sequence[Range], bo
             yield (min(end, number.end() + 1), end), notes[number[0]], True
         elif part in {"Comment", "Annotation"}:
             yield place, comments.find_anchors(block), True
+        elif part == "Long answers" and (note := _ANSWER.match(text, *place)):
+            yield place, [in_box for in_box in notes[note[0]] if in_box[0] < start], True
         elif figure := _DESCRIPTION.match(text, *place):
             yield (min(end, figure.end() + 1), end), notes[f"[{figure[1]}]"], True
         elif block.kind is not BlockKind.ROW and _CAPTION.match(text, *place):

@@ -203,6 +203,19 @@ class Stamp:
 
 
 @dataclass(frozen=True, slots=True)
+class LongAnswer:
+    """An answer of a form that is longer than its box, which is the only one of the ``boxes``.
+
+    It stands in the text from ``start`` to ``end``, after the last page. Its page has only a note.
+    """
+
+    page: int
+    start: int
+    end: int
+    boxes: tuple[tuple[float, float, float, float], ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Reading:
     """Everything read from one file.
 
@@ -254,3 +267,4 @@ class Reading:
     has_earlier_sentences: bool = False
     stamps: tuple[Stamp, ...] = ()
     backdrops: tuple[int, ...] = ()
+    long_answers: tuple[LongAnswer, ...] = ()

@@ -58,6 +58,11 @@ def list_diagrams(reading: Reading) -> Iterator[tuple[Range, Sequence[DrawnShape
         yield from (((at, at + len(note)), shapes) for at in places if at >= 0)
 
 
+def write_answer_note(number: int) -> str:
+    """Return the note that stands in the box of a long answer, and before the whole answer."""
+    return f"[answer {number}]"
+
+
 def blank_pictures(text: str) -> str:
     """The text with spaces in place of those notes, which are alike in every document."""
     return _PICTURE.sub(lambda note: " " * len(note[0]), text)

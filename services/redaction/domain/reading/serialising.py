@@ -14,6 +14,7 @@ from services.redaction.domain.reading.model import (
     Block,
     BlockKind,
     EditionKind,
+    LongAnswer,
     Page,
     PageSource,
     Reading,
@@ -26,7 +27,7 @@ from services.redaction.domain.reading.sheets import Sheet
 
 _OPTIONAL = (
     "bold page_starts blacked_out page_breaks handwritten doubtful engine recognised picture_sizes "
-    "spot_hashes comment_anchors stamps backdrops"
+    "spot_hashes comment_anchors stamps backdrops long_answers"
 ).split()
 _SENTENCE_RULES = 2  # those of `shared.text`; releases up to 0.5.0 wrote no number
 
@@ -80,7 +81,8 @@ def from_bytes(data: bytes) -> Reading:
         picture_sizes=tuple(map(tuple, raw.get("picture_sizes", ()))),
         comment_anchors=tuple(map(tuple, raw.get("comment_anchors", ()))),
         spot_hashes=tuple(raw.get("spot_hashes", ())),
-        stamps=tuple(map(_stamp, raw.get("stamps", ()))),
+        stamps=tuple(Stamp(*_read_place(row)) for row in raw.get("stamps", ())),
+        long_answers=tuple(LongAnswer(*_read_place(row)) for row in raw.get("long_answers", ())),
         backdrops=tuple(raw.get("backdrops", ())),
         notes=tuple((start, end) for start, end in raw["notes"]) if "notes" in raw else None,
         has_earlier_sentences="sentences" not in raw,
@@ -98,8 +100,8 @@ def extract_notes(data: bytes) -> list[tuple[int, int]]:
     return [(start, end) for start, end in json.loads(found[1])] if found else []
 
 
-def _stamp(raw: dict[str, Any]) -> Stamp:
-    return Stamp(raw["page"], raw["start"], raw["end"], tuple(map(tuple, raw["boxes"])))
+def _read_place(raw: dict[str, Any]) -> tuple[int, int, int, tuple[Any, ...]]:
+    return raw["page"], raw["start"], raw["end"], tuple(map(tuple, raw["boxes"]))
 
 
 def _block(raw: dict[str, Any]) -> Block:

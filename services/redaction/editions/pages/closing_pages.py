@@ -1,9 +1,9 @@
-"""The pages that close a page edition: remarks on the copy, and the original's comments."""
+"""The pages that close a page edition: long answers, remarks on the copy, and comments."""
 
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import groupby
+from itertools import chain, groupby
 
 from PIL import Image
 
@@ -16,6 +16,7 @@ from services.redaction.domain.reading.reader_notes import list_notes
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import Piece, edited_blocks
 from services.redaction.editions.faces import find_plain_face
+from services.redaction.editions.pages.covers.long_answers import AnswerCover
 from services.redaction.editions.pages.drawing.chips import Chip, ChipKey, Chips
 from services.redaction.editions.pages.drawing.pixels import REMOVED, Region
 from services.redaction.editions.pdfs.writer import LEFTWARD, Placed
@@ -23,6 +24,7 @@ from services.redaction.editions.typeset.content import bracketed
 from shared.pdf.glyphs import drawable
 
 HEADINGS = _ABOUT, _COMMENTS = "About this copy", "Comments in the original"
+LONG_ANSWERS = "Answers that are too long for their boxes"
 COMMENTS_LEFT_OUT = "Comments that the pages do not show are left out."
 _PARTS = frozenset(("Annotation", "Comment"))
 _DPI = 150
@@ -42,7 +44,7 @@ def list_closing_paragraphs(
     *,
     has_comments: bool = True,
 ) -> list[Sequence[Piece]]:
-    """The notes and the redacted comments under their headings; none if there are neither.
+    """The long answers, the notes and the comments, redacted and under their headings.
 
     A comment may repeat what it is about, so one with a word that only occurs under a box goes.
     """
@@ -50,18 +52,41 @@ def list_closing_paragraphs(
     if blocks and not list_comment_places(reading.text, list_notes(reading)):
         # Read by 0.1.0 or 0.2.0, whose officers were told that no copy prints comments.
         blocks, notes = [], [*notes, COMMENTS_LEFT_OUT]
-    covered = _list_covered_words(reading, regions) if blocks and regions else set()
+    boxes = [region for region in regions if not isinstance(region, AnswerCover)]
+    covered = _list_covered_words(reading, boxes) if blocks and boxes else set()
     comments: list[Sequence[Piece]] = []
     for one in edited_blocks(replace(reading, blocks=tuple(blocks)), replacements):
         for cell in () if one.empty else one.cells:
             repeats = any(covered & _split_words(piece.text) for piece in cell if not piece.label)
             comments.append([Piece(REMOVED, label=True)] if repeats else cell)
     paragraphs: list[Sequence[Piece]] = []
+    if answers := list(_list_answer_lines(reading, replacements, regions)):
+        paragraphs += [[Piece(LONG_ANSWERS, look="bold")], *answers]
     if notes:
         paragraphs += [[Piece(_ABOUT, look="bold")], *([Piece(note)] for note in notes)]
     if comments:
         paragraphs += [[Piece(_COMMENTS, look="bold")], *comments]
     return paragraphs
+
+
+def _list_answer_lines(
+    reading: Reading, replacements: Sequence[Replacement], regions: Sequence[Region]
+) -> Iterator[list[Piece]]:
+    """Yield the redacted lines of the long answers. One that a person drew a box over goes."""
+    removed = {
+        box.start for box in regions if isinstance(box, AnswerCover) and box.label == REMOVED
+    }
+    printed = [answer for answer in reading.long_answers if answer.start not in removed]
+    blocks = tuple(Block(BlockKind.NOTE, answer.start, answer.end) for answer in printed)
+    for block in edited_blocks(replace(reading, blocks=blocks), replacements):
+        lines: list[list[Piece]] = [[]]
+        for piece in chain(*block.cells):
+            first, *others = piece.text.split("\n")
+            lines[-1].append(replace(piece, text=first))
+            lines += [[replace(piece, text=text)] for text in others]
+        for line in lines:
+            if any(piece.text.strip() for piece in line):
+                yield [piece for piece in line if piece.text]
 
 
 def list_comment_blocks(reading: Reading) -> list[Block]:
@@ -82,7 +107,7 @@ def list_beyond_pages(reading: Reading) -> list[tuple[int, int]]:
     """
     if reading.file_type != "pdf" or reading.edition is EditionKind.TEXT:
         return []
-    printed = Covered((page.start, page.end) for page in reading.pages)
+    printed = Covered((part.start, part.end) for part in (*reading.pages, *reading.long_answers))
     return printed.list_gaps(0, len(reading.text))
 
 

@@ -37,8 +37,10 @@ from services.redaction.editions.pages.built_pages import BuildCache, hash_input
 from services.redaction.editions.pages.closing_pages import (
     COMMENTS_LEFT_OUT,
     HEADINGS,
+    LONG_ANSWERS,
     list_closing_paragraphs,
 )
+from services.redaction.editions.pages.covers.long_answers import cover_long_answers
 from services.redaction.editions.pages.covers.stamps import STAMP, cover_stamps
 from services.redaction.editions.pages.drawing.pixels import REMOVED
 from services.redaction.editions.pages.page_edition import (
@@ -272,11 +274,12 @@ def _build_pages(
 
 
 def list_covers(reading: Reading, wanted: Wanted, made: Sequence[Replacement]) -> list[Region]:
-    """The boxes of a page edition: people's, and those over withheld pictures and over stamps."""
+    """The boxes of a page edition: people's, and those over passages, stamps and long answers."""
     covers = with_covers(
         reading, wanted.withheld, wanted.regions, wanted.chosen_pictures, wanted.margins
     )
-    return [*covers, *cover_stamps(reading, made, covers)]
+    answers = cover_long_answers(reading, wanted.withheld, wanted.regions)
+    return [*covers, *cover_stamps(reading, made, covers), *answers]
 
 
 def build_closing(reading: Reading, wanted: Wanted, labeller: Labeller) -> bytes:
@@ -312,6 +315,9 @@ def _list_own_words(reading: Reading, wanted: Wanted) -> list[str]:
     own = [wanted.title, *notices(reading), *_notes(wanted), NOTHING_SHOWN, notice(), *HEADINGS]
     if wanted.marking:
         own.append(wanted.marking)
+    if reading.long_answers:
+        covers = cover_long_answers(reading, wanted.withheld, wanted.regions)
+        own += [LONG_ANSWERS, *(cover.label for cover in covers)]
     return [*own, COMMENTS_LEFT_OUT, *(list_own_words(wanted.paper) if wanted.paper else ())]
 
 

@@ -24,6 +24,7 @@ from services.redaction.domain.reading.recognised import Range, overlaps
 from services.redaction.domain.register.entries import Register, dump_register
 from services.redaction.domain.repeats.checked_pages import hides_from_everybody
 from services.redaction.domain.spans import BY_VERIFIER, Category, Detect, Reason, Span
+from services.redaction.editions.pages.covers.long_answers import cover_long_answers
 from services.redaction.editions.pages.drawing.pixels import Region
 from services.redaction.proof.fold import plain, spaced
 from services.redaction.proof.pages.staying_words import (
@@ -72,6 +73,7 @@ def find_missed(
     more: list[Span] = []
     spots: list[Spot] = []
     notes = list_notes(reading)
+    covers = [*covers, *cover_long_answers(reading, (), ())]  # every copy has these
     for page in reading.pages:
         if page.number not in readings:
             continue

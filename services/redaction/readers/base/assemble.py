@@ -20,6 +20,7 @@ from services.redaction.domain.reading.formatting import (
     dump_formatting,
 )
 from services.redaction.domain.reading.model import BlockKind, EditionKind, PageSource, SpotKind
+from services.redaction.domain.reading.reader_notes import write_answer_note
 from services.redaction.domain.reading.sheets import Sheet
 from services.redaction.readers.base.completeness import LEFT_OUT, Completeness
 from services.redaction.readers.base.formatting_record import UNSTYLED, FormattingRecord
@@ -70,7 +71,7 @@ _PARTS = frozenset(
         "Header", "Hidden columns", "Hidden layer", "Hidden rows", "Hidden sheet", "Hidden text",
         "HTML version", "Link", "Main text", "Other text", "Sheet", "Sheet header or footer",
         "Sheet names", "Stored values", "Text box", "Title", "Slide", "Hidden slide",
-        "Speaker notes", "Watermark or stamp",
+        "Speaker notes", "Watermark or stamp", "Long answers",
     )
 )  # fmt: skip
 
@@ -89,6 +90,8 @@ class Assembly:
         self._tables = 0
         self._spots = 0
         self._stamps: list[tuple[int, FoundStamp]] = []
+        self._waiting_answers: list[tuple[int, Sequence[float], str, bool]] = []
+        self._long_answers: list[list[Any]] = []
         self._warnings: dict[str, None] = {}
         self._text: list[str] = []
         self._text_chars = 0
@@ -314,6 +317,35 @@ class Assembly:
                 self.ranges.setdefault("doubtful", []).append(written)  # print hid some of it
         return rows
 
+    def keep_long_answer(
+        self,
+        page: int,
+        size: tuple[float, float],
+        box: Sequence[float],
+        text: str,
+        *,
+        is_hidden: bool,
+    ) -> str:
+        """Keep an answer for after the last page. Return its note; none if it is off the page."""
+        left, top = max(box[0], 0), max(box[1], 0)
+        right, bottom = min(box[2], round(size[0], 2)), min(box[3], round(size[1], 2))
+        is_on_page = left < right and top < bottom
+        if not is_on_page:
+            return ""
+        self._waiting_answers.append((page, (left, top, right, bottom), text, is_hidden))
+        return write_answer_note(len(self._waiting_answers))
+
+    def write_long_answers(self) -> None:
+        """Append the answers that were kept, each after its note."""
+        self.part("Long answers")
+        for number, (page, box, text, is_hidden) in enumerate(self._waiting_answers, 1):
+            note = write_answer_note(number)
+            start = self.add_exact(BlockKind.NOTE, f"{note} {clean(text).strip()}")
+            self.notes.append((start, start + len(note)))
+            self._long_answers.append([page, start, self._length, [box]])
+            if is_hidden:
+                self.black_out(start + len(note) + 1, self._length)
+
     def progress(self, page: int, pages: int) -> None:
         """Tell the caller how far the reading is."""
         self.emit({"progress": {"page": page, "pages": pages}})
@@ -370,6 +402,7 @@ class Assembly:
                     "picture_sizes": list(map(list, self.picture_sizes.values())),
                     "blacked_out": [at for one in merge_ranges(self._blacked_out) for at in one],
                     **({"stamps": stamps} if stamps else {}),
+                    **({"long_answers": self._long_answers} if self._long_answers else {}),
                     **({"notes": list(chain(*self.notes))} if self.knows_notes else {}),
                     **{
                         name: [at for one in merge_ranges(ranges) for at in one]

@@ -13,6 +13,7 @@ from services.redaction.domain.reading.model import (
     Block,
     BlockKind,
     EditionKind,
+    LongAnswer,
     Page,
     PageSource,
     Reading,
@@ -136,7 +137,10 @@ class ReadingCheck:
             notes=_ranges(untrusted_end["notes"], len(text)) if "notes" in untrusted_end else None,
             comment_anchors=_check_anchors(untrusted_end.get("comment_anchors", []), len(text)),
             picture_sizes=_check_sizes(untrusted_end.get("picture_sizes", []), attachments),
-            stamps=self._check_stamps(untrusted_end.get("stamps", []), len(text)),
+            stamps=self._check_places(Stamp, untrusted_end.get("stamps", []), len(text)),
+            long_answers=self._check_places(
+                LongAnswer, untrusted_end.get("long_answers", []), len(text)
+            ),
             engine=ENGINE if any(page.source is PageSource.OCR for page in self._pages) else "",
         )
 
@@ -205,8 +209,11 @@ class ReadingCheck:
                 raise crash("spot")
             self._spots.append(Spot(page.number, x0, y0, x1, y1, SpotKind(untrusted_kind)))
 
-    def _check_stamps(self, untrusted_value: Any, length: int) -> tuple[Stamp, ...]:
-        stamps = []
+    def _check_places[Placed: (Stamp, LongAnswer)](
+        self, kind: type[Placed], untrusted_value: Any, length: int
+    ) -> tuple[Placed, ...]:
+        """Return the stretches of text after the last page, each with its boxes on a page."""
+        places = []
         for untrusted_row in _checked_list(untrusted_value):
             number, first, last, untrusted_boxes = _checked_list(untrusted_row, 4)
             page = self._pages[checked_int(number, 1, len(self._pages)) - 1]
@@ -215,8 +222,8 @@ class ReadingCheck:
             boxes = tuple(_check_box(box, page) for box in _checked_list(untrusted_boxes))
             if not boxes:
                 raise crash("stamp")
-            stamps.append(Stamp(page.number, start, end, boxes))
-        return tuple(stamps)
+            places.append(kind(page.number, start, end, boxes))
+        return tuple(places)
 
     def _check_text(self, text: str) -> None:
         """What only the whole text shows: line feeds, tabs, words without white space."""

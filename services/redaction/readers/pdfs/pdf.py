@@ -9,7 +9,7 @@ plain prose.
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from functools import partial
+from functools import cache, partial
 from typing import Any
 
 from PIL import Image
@@ -32,6 +32,7 @@ from services.redaction.readers.layout.page_order import (
 from services.redaction.readers.marks import mark
 from services.redaction.readers.marks.mark import Mark
 from services.redaction.readers.marks.wording import insert_marks, place_marked
+from services.redaction.readers.pdfs.long_answers import LongAnswer, find_long_answers, place_note
 from services.redaction.readers.pdfs.marks import page_marks
 from services.redaction.readers.pdfs.marks.struck_lines import with_strikes
 from services.redaction.readers.pdfs.marks.tick_boxes import read_ticks
@@ -58,6 +59,7 @@ from services.redaction.readers.pdfs.pdf_file import (
     leave_out,
     open_page,
     open_pdf,
+    remove_fields,
     share_of_page,
     text_boxes,
     usable_dpi,
@@ -151,16 +153,27 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
     if shared.opinion.pages != total:
         warnings.add("extractors-disagree")
     can_recognise = ocr and recognition.engine() is not None
+    # Opening a page makes its fields part of it for good, so they are measured in a second copy.
+    open_again = cache(partial(open_pdf, source))
     for index in range(total):
-        fields = fields_on(document, index)
+        fields, answers, long_answers = fields_on(document, index), extras.answers(index), []
+        if answers:
+            drawn_over = extras.list_drawn_over(index)
+            long_answers = find_long_answers(open_again(), index, answers, drawn_over)
+        if long_boxes := {answer.box for answer in long_answers}:
+            remove_fields(document, index, long_boxes)
+            answers = [answer for answer in answers if answer.box not in long_boxes]
+        for answer in long_answers:
+            extras.drop_value(answer.text)
         page = open_page(document, index)
-        reader = _PageReader(page, index, shared, fields, extras.answers(index))
+        reader = _PageReader(page, index, shared, fields, answers, long_answers)
         # One letter of a Type 3 font can draw a whole name. Only recognition would notice that.
         has_unchecked_font = not can_recognise and extras.has_drawn_font(index)
         warnings |= reader.read(extras.marks.get(index, []), has_unchecked_font=has_unchecked_font)
         if page not in shared.open_pages:
             page.close()
         assembly.progress(index + 1, total)
+    assembly.write_long_answers()
     _add_aside(shared)
     extras.write(assembly)
     if warnings & _PAGE_EDITION or assembly.edition is EditionKind.PAGE:
@@ -182,7 +195,13 @@ class _PageReader:
     """One page: decide where its words come from, then place them."""
 
     def __init__(
-        self, page: Any, index: int, shared: _Shared, fields: list[Box], answers: list[Answer]
+        self,
+        page: Any,
+        index: int,
+        shared: _Shared,
+        fields: list[Box],
+        answers: list[Answer],
+        long_answers: list[LongAnswer],
     ) -> None:
         self._page = page
         self._index = index
@@ -191,6 +210,7 @@ class _PageReader:
         self._view = ViewMatrix(page)
         self._fields = fields
         self._answers = answers
+        self._long_answers = long_answers
         self._quarters = 0
         self._drawn = Drawn()
         self._source = PageSource.TEXT
@@ -231,6 +251,7 @@ class _PageReader:
             self._assembly.edition = EditionKind.PAGE
         if self._source is PageSource.OCR and self._marks:
             lines = lines_of(insert_marks(words, self._marks))
+        lines += lines_of(self._take_long_answers())  # those of a scanned page
         if has_unchecked_font and self._assembly.edition is EditionKind.PAGE:
             self._unread()
         if lacking:
@@ -261,6 +282,18 @@ class _PageReader:
         backdrops = self._list_backdrops(found, words)
         self._assembly.spots(self._index + 1, size, found + redacted, hashes, backdrops)
         return self._warnings
+
+    def _take_long_answers(self) -> list[RawWord]:
+        """Keep the long answers for the end of the text. Return the notes that stand for them."""
+        size, notes = (self._view.width, self._view.height), []
+        for box, text, is_hidden in self._long_answers:
+            seen = self._turn.box(self._view.box(*box), size)
+            if note := self._assembly.keep_long_answer(
+                self._index + 1, self._turn.size(size), seen, text, is_hidden=is_hidden
+            ):
+                notes += place_note(note, seen)
+        self._long_answers = []
+        return notes
 
     def _list_backdrops(self, found: list[Found], words: list[RawWord]) -> list[Found]:
         """Return the regions that are pictures or patterns of the file with typed words on them."""
@@ -503,7 +536,7 @@ class _PageReader:
         self._shared.hidden += _as_text(text.hidden)
         written = self._read_marks(text)
         combs = [Comb(a.box, (a.box[2] - a.box[0]) / a.boxes) for a in self._answers if a.boxes]
-        words = with_combs(text.words, combs, self._drawn.walls)
+        words = with_combs(text.words, combs, self._drawn.walls) + self._take_long_answers()
         borders = self._drawn.shapes.borders
         lines = lines_of(mark_cell_starts(words, borders))
         lines = margins_in_place(answered(lines, self._fields))

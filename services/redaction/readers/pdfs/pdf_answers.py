@@ -2,6 +2,7 @@
 
 import io
 from collections.abc import Iterator
+from itertools import islice
 from typing import Any, BinaryIO, NamedTuple
 
 import pikepdf
@@ -13,6 +14,7 @@ MOST_FIELDS = 2_000  # on a page; no form has so many
 _DEEPEST = 32
 _UNSEEN = 2 | 32  # flags of an annotation: hidden, and not for the screen
 _PASSWORD, _BUTTON, _COMB = 1 << 13, 1 << 16, 1 << 24  # flags of a field
+_HIDE_NOTHING = (Name.Widget, Name.Link, Name.Popup, Name.Text)
 _LEAST = 2.0  # points
 _SHOWS_TEXT = "Tj TJ ' \" Do"
 
@@ -39,6 +41,17 @@ def answers_on(page: Any) -> list[Answer]:
             boxes = max(_number(widget, "/MaxLen"), 0) if comb else 0
             answers.append(Answer(box, text, boxes, _shows_text(widget)))
     return answers
+
+
+def list_drawn_over(page: Any) -> list[Box]:
+    """Return the boxes of the annotations with which a sender may have hidden an answer."""
+    notes = page.obj.get("/Annots")
+    return [
+        box
+        for note in islice(notes if isinstance(notes, pikepdf.Array) else (), MOST_FIELDS)
+        if isinstance(note, Dictionary) and note.get("/Subtype") not in _HIDE_NOTHING
+        if (box := _find_box(note))
+    ]
 
 
 def with_answers_drawn(file: BinaryIO) -> bytes | None:
@@ -109,14 +122,18 @@ def _widgets(page: Any) -> Iterator[tuple[Any, Box]]:
     ):
         if not isinstance(note, Dictionary) or note.get("/Subtype") != Name.Widget:
             continue
-        try:
-            x0, y0, x1, y1 = map(float, note.get("/Rect", ()))
-        except TypeError, ValueError:  # without a place it is not seen
-            continue
-        flags = note.get("/F")
+        flags, box = note.get("/F"), _find_box(note)
         unseen = isinstance(flags, int) and flags & _UNSEEN
-        if not unseen and min(abs(x1 - x0), abs(y1 - y0)) >= _LEAST:
-            yield note, (min(x0, x1), min(y0, y1), max(x0, x1), max(y0, y1))
+        if box and not unseen and min(box[2] - box[0], box[3] - box[1]) >= _LEAST:
+            yield note, box
+
+
+def _find_box(note: Any) -> Box | None:
+    try:
+        x0, y0, x1, y1 = map(float, note.get("/Rect", ()))
+    except TypeError, ValueError:  # without a place it is not seen
+        return None
+    return min(x0, x1), min(y0, y1), max(x0, x1), max(y0, y1)
 
 
 def _typed(widget: Any) -> str:

@@ -7,9 +7,10 @@ import pikepdf
 
 from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import Assembly, pieces_of
+from services.redaction.readers.base.lines import Box
 from services.redaction.readers.marks.mark import Mark
 from services.redaction.readers.pdfs.pdf_annotations import describe_annotation
-from services.redaction.readers.pdfs.pdf_answers import Answer, answers_on
+from services.redaction.readers.pdfs.pdf_answers import Answer, answers_on, list_drawn_over
 from services.redaction.readers.pdfs.print_settings import is_print_settings
 from shared.ports.program import ProgramRefusal, ProgramSource
 
@@ -44,6 +45,18 @@ class Extras:
         pages = self._pdf.pages
         is_form = "/AcroForm" in self._pdf.Root
         return answers_on(pages[index]) if is_form and index < len(pages) else []
+
+    def list_drawn_over(self, index: int) -> list[Box]:
+        """Return the boxes of a page's annotations that may hide something."""
+        return list_drawn_over(self._pdf.pages[index])
+
+    def drop_value(self, answer: str) -> None:
+        """Do not list an answer among the form's fields: the reading has it elsewhere."""
+        self._items = [
+            (part, text)
+            for part, text in self._items
+            if (part, text.strip()) != ("Form field", answer)
+        ]
 
     def has_drawn_font(self, index: int) -> bool:
         """Return whether a page, or a form that it can draw, has a Type 3 font."""

@@ -1,10 +1,11 @@
 """Opening a PDF with pdfium, drawing its pages, and what is drawn on them."""
 
 import ctypes
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from itertools import pairwise
+from math import dist
 from typing import Any, BinaryIO, cast
 
 import pypdfium2
@@ -20,6 +21,7 @@ MAX_PAGES = 5_000
 MAX_PIXELS = 20_000_000
 _MAX_POINTS = 14_400.0
 _THIN = 2.0
+_SAME_PLACE = 0.1  # points: pdfium keeps fewer decimal places than the file
 _BENDS, _SEGMENTS = 18, 500
 _BOX, _ROUND_BOX = 5, 17  # points of a box, and of one with round corners; a disc has fewer
 _ELLIPSE = 14  # points at most
@@ -68,6 +70,22 @@ def open_page(document: Any, index: int) -> Any:
         page.close()
         page = document[index]
     return page
+
+
+def remove_fields(document: Any, index: int, boxes: Collection[Box]) -> None:
+    """Take the fields with these boxes off a page that has not been opened to be read."""
+    page, rect = document[index], pdfium.FS_RECTF()
+    for at in reversed(range(pdfium.FPDFPage_GetAnnotCount(page))):
+        note = pdfium.FPDFPage_GetAnnot(page, at)
+        is_field = pdfium.FPDFAnnot_GetSubtype(note) == pdfium.FPDF_ANNOT_WIDGET
+        pdfium.FPDFAnnot_GetRect(note, ctypes.byref(rect))
+        pdfium.FPDFPage_CloseAnnot(note)
+        (left, right), (bottom, top) = map(
+            sorted, ((rect.left, rect.right), (rect.bottom, rect.top))
+        )
+        if is_field and any(dist((left, bottom, right, top), box) < _SAME_PLACE for box in boxes):
+            pdfium.FPDFPage_RemoveAnnot(page, at)
+    page.close()
 
 
 def _drop_undrawn_notes(page: Any) -> None:
@@ -241,6 +259,19 @@ def _texts(items: Iterable[Any], to_view: ToView, depth: int = 0) -> Iterator[tu
             yield from _texts(_inside(item), _through(item, to_view), depth + 1)
         elif kind == pdfium.FPDF_PAGEOBJ_TEXT and pdfium.FPDFPageObj_GetBounds(item, *refs):
             yield ctypes.addressof(item.contents), to_view(*(edge.value for edge in edges))
+
+
+def list_texts_by_form(page: Any) -> Iterator[dict[int, Box]]:
+    """Yield the text objects of each drawing that ``open_page`` made of a field or an annotation.
+
+    Each is given by its address, with its box in the page's own coordinates.
+    """
+    # pdfium puts them all into one form object, which it draws last.
+    last = pdfium.FPDFPage_GetObject(page, pdfium.FPDFPage_CountObjects(page) - 1)
+    if last and pdfium.FPDFPageObj_GetType(last) == pdfium.FPDF_PAGEOBJ_FORM:
+        to_page = _through(last, lambda left, bottom, right, top: (left, bottom, right, top))
+        for drawing in _inside(last):
+            yield dict(_texts([drawing], to_page))
 
 
 def _inside(form: Any) -> Iterator[Any]:
