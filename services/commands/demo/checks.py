@@ -18,6 +18,8 @@ from services.commands.demo.stories import cast
 from services.commands.demo.stories.files import CUSTODY, POLICE
 from services.commands.demo.stories.passages import FOR_PROFESSIONALS, SECRETS, THEIRS
 from services.commands.demo.stories.story import READERS, UPLOADS, Story
+from services.redaction.proof.recognition.ocr import SPECIMEN
+from services.redaction.proof.report import Report
 from services.redaction.proof.verify import verify_files
 from shared.adapters.mail.none import NO_MAIL
 from shared.runtime.compose import database_url
@@ -28,6 +30,7 @@ _PROJECT = Path(__file__).resolve().parents[3]
 _SHARED = frozenset((".pdf", ".xlsx", ".csv"))
 _FORBIDDEN = 403
 _MISSING = 404
+_MOST_PLACES = 10
 _WORD = re.compile(rb"[^a-z0-9]+")
 
 
@@ -91,7 +94,8 @@ def check_promises(
 
 def _nothing_leaks(out: Path, told: Callable[[str], None] = lambda _line: None) -> Verdict:
     """P1 in what the recipients hold: the verifier, with the register of the story."""
-    found, looked = 0, 0
+    found: list[str] = []
+    looked = 0
     empty_folders = []
     read_pixels = False
     for key, audience in {**READERS, "panel": "PANEL", "public": "PUBLIC"}.items():
@@ -104,7 +108,7 @@ def _nothing_leaks(out: Path, told: Callable[[str], None] = lambda _line: None) 
         told(f"Searching {format_count(len(files), 'file')} in the folder {key} for names")
         named_files = [(path.name, path) for path in files]
         report = verify_files(cast.dump_register_with_names(), named_files, audience=audience)
-        found += len(report.findings)
+        found += _list_places(report, files, out)
         read_pixels = read_pixels or "ocr" in report.checks
 
     finding = f"{format_count(looked, 'file')} searched. {_describe_leaks(found)}"
@@ -114,7 +118,7 @@ def _nothing_leaks(out: Path, told: Callable[[str], None] = lambda _line: None) 
     coverage = Coverage.PART if gaps else Coverage.WHOLE
     return Verdict(
         "P1a Nothing that is shared names the child or the family",
-        found == 0 and looked > 0,
+        not found and looked > 0,
         " ".join([finding, *gaps]),
         "The verifier, which shares no code with the redaction, searched every PDF and "
         "spreadsheet that went out for the names, addresses and numbers on the case's register. "
@@ -123,10 +127,24 @@ def _nothing_leaks(out: Path, told: Callable[[str], None] = lambda _line: None) 
     )
 
 
-def _describe_leaks(places: int) -> str:
+def _list_places(report: Report, files: list[Path], out: Path) -> list[str]:
+    """Return the file, the page and the kind of each finding, but never the words found."""
+    places = []
+    for found in report.findings:
+        # A specimen's sheets are numbered, but they are no pages of the file.
+        page = f" on page {found.page}" if found.page and found.place != SPECIMEN else ""
+        places.append(f"{files[found.file].relative_to(out)}{page} ({found.reason})")
+    return list(dict.fromkeys(places))
+
+
+def _describe_leaks(places: list[str]) -> str:
     if not places:
         return "Nothing was found."
-    return f"Something was found, or could not be read, in {format_count(places, 'place')}."
+    others = len(places) - _MOST_PLACES
+    more = f", and in {format_count(others, 'other place')}" if others > 0 else ""
+    return (
+        f"Something was found, or could not be read, in {', '.join(places[:_MOST_PLACES])}{more}."
+    )
 
 
 def _fathers_apart(out: Path) -> Verdict:
@@ -143,10 +161,11 @@ def _fathers_apart(out: Path) -> Verdict:
     )
     # ``_nothing_leaks`` has read these files' pixels for the same names, which takes minutes.
     report = verify_files(register, [(path.name, path) for path in files], ocr=False)
+    places = _list_places(report, files, out)
     return Verdict(
         "P1b Father B is not told who Father A is",
         report.clean and bool(files),
-        f"{format_count(len(files), 'file')} searched. {_describe_leaks(len(report.findings))}",
+        f"{format_count(len(files), 'file')} searched. {_describe_leaks(places)}",
         "The text of every file that Father B received was searched for Father A's names.",
         Coverage.WHOLE if files else Coverage.NONE,
     )

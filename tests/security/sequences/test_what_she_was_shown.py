@@ -10,6 +10,7 @@ from random import Random
 import docx
 import pytest
 from PIL import Image
+from reportlab.pdfgen.canvas import Canvas
 
 from services.redaction.domain.records import Edition, EditionState
 from services.redaction.domain.second_reading import copy_confirmations
@@ -36,6 +37,16 @@ def _write_with_sticky_note(writer):
     return add_sticky_note(write(writer), writer.sentence())
 
 
+def _write_with_long_answers(writer):
+    """A form with two answers that are too wide for their boxes."""
+    page = Canvas(file := io.BytesIO(), invariant=1)
+    for top in (760, 560):
+        page.drawString(60, top, writer.sentence())
+        page.acroForm.textfield(writer.sentence(), x=60, y=top - 60, width=150, height=24, maxlen=0)
+    page.save()
+    return file.getvalue()
+
+
 def _write_with_pictures_aside(writer):
     """Its pictures stand in the running header and in a comment."""
     word = docx.Document()
@@ -50,11 +61,20 @@ def _write_with_pictures_aside(writer):
 
 RECORDS = SHAPES | {
     "sticky note": ("pdf", _write_with_sticky_note),
+    "long answers": ("pdf", _write_with_long_answers),
     "pictures aside": ("docx", _write_with_pictures_aside),
 }
 PAPERS = {
     name: RECORDS[name]
-    for name in ("word", "annotated", "prose", "sticky note", "log", "pictures aside")
+    for name in (
+        "word",
+        "annotated",
+        "prose",
+        "sticky note",
+        "log",
+        "pictures aside",
+        "long answers",
+    )
 }
 
 

@@ -18,6 +18,7 @@ from services.commands.demo.stories.story import UPLOADS, SentFile, Story
 from shared.adapters.mail.none import NO_MAIL
 from shared.settings import Settings, load_settings
 from tests.builders.demo_page import DemoPage
+from tests.builders.editions.typed import type_pages
 from tests.builders.storage.reader import edition_of
 
 MARKUP = "<script>alert(1)</script>"
@@ -176,3 +177,13 @@ def test_cutting_blank_space_cuts_no_ink():
     cut = cut_blank_space(page)
     assert cut.height < 200
     assert cut.histogram()[0] == page.histogram()[0]
+
+
+def test_a_leak_is_named_by_its_file_and_page(out):
+    """The name itself is not repeated."""
+    pdf = type_pages(lambda _: None, lambda page: page.drawString(40, 150, "Tilly Doyle was seen"))
+    give_copy(out / "reviewer", "document-001.pdf", pdf)
+    finding = checks._nothing_leaks(out).finding
+    assert "reviewer/document-001.pdf on page 2 (value)" in finding
+    assert "page 1" not in finding
+    assert "Tilly" not in finding

@@ -69,8 +69,8 @@ def _list_hanging(reading: Reading) -> Iterator[tuple[Range, Sequence[Range], bo
             yield (min(end, number.end() + 1), end), notes[number[0]], True
         elif part in {"Comment", "Annotation"}:
             yield place, comments.find_anchors(block), True
-        elif part == "Long answers" and (note := _ANSWER.match(text, *place)):
-            yield place, [in_box for in_box in notes[note[0]] if in_box[0] < start], True
+        elif part == "Long answers" and (answer := _ANSWER.match(text, *place)):
+            yield place, [in_box for in_box in notes[answer[0]] if in_box[0] < start], True
         elif figure := _DESCRIPTION.match(text, *place):
             yield (min(end, figure.end() + 1), end), notes[f"[{figure[1]}]"], True
         elif block.kind is not BlockKind.ROW and _CAPTION.match(text, *place):

@@ -107,7 +107,8 @@ def list_beyond_pages(reading: Reading) -> list[tuple[int, int]]:
     """
     if reading.file_type != "pdf" or reading.edition is EditionKind.TEXT:
         return []
-    printed = Covered((part.start, part.end) for part in (*reading.pages, *reading.long_answers))
+    answers = [(answer.start, answer.end) for answer in reading.long_answers]
+    printed = Covered([*((page.start, page.end) for page in reading.pages), *answers])
     return printed.list_gaps(0, len(reading.text))
 
 

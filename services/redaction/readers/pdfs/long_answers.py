@@ -120,5 +120,5 @@ def _overlap(first: Box, second: Box) -> bool:
 
 
 def _leaves_ink(page: Any, drawing: _Drawing) -> bool:
-    dpi = usable_dpi(*page.get_size(), _DPI)
+    dpi = usable_dpi(page.get_width(), page.get_height(), _DPI)
     return draw_grey(page, dpi).pixels != draw_grey(page, dpi, drawing.boxes).pixels

@@ -60,6 +60,14 @@ def test_an_answer_without_a_drawing_is_read_and_drawn(read, sandbox, drawing, a
     assert filled != empty
 
 
+def test_a_long_answer_without_a_drawing_follows_the_page(read):
+    """The drawing that is made for it is cut off too."""
+    answer = "She said that the bruise on her left cheek came from a fall, and was not seen."
+    reading = read(form(answer, None)).reading
+    assert on_page(reading) == "Answer [answer 1]"
+    assert f"[answer 1] {answer}" in reading.text
+
+
 def test_an_answer_that_cannot_be_drawn_holds_the_page(read):
     """Half a name would be found by nobody."""
     reading = read(form("\u738b\u82b3 was seen", b"")).reading
