@@ -54,6 +54,8 @@ def find_long_answers(
     found = []
     for answer in answers:
         letters = _keep_letters(answer.text)
+        if len(letters) <= 1:
+            continue  # An X often overfills its box, and means nothing in any other place.
         own = [
             drawing
             for drawing in drawings
