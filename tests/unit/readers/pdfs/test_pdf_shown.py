@@ -60,6 +60,14 @@ def test_an_answer_without_a_drawing_is_read_and_drawn(read, sandbox, drawing, a
     assert filled != empty
 
 
+def test_a_long_answer_without_a_drawing_follows_the_page(read):
+    """The drawing that is made for it is cut off too."""
+    answer = "She said that the bruise on her left cheek came from a fall, and was not seen."
+    reading = read(form(answer, None)).reading
+    assert on_page(reading) == "Answer [answer 1]"
+    assert f"[answer 1] {answer}" in reading.text
+
+
 def test_an_answer_that_cannot_be_drawn_holds_the_page(read):
     """Half a name would be found by nobody."""
     reading = read(form("\u738b\u82b3 was seen", b"")).reading
@@ -98,6 +106,23 @@ def test_signs_of_symbol_and_powers_of_ten_keep_their_meaning(read):
     page.save()
     shown = read(out.getvalue()).reading.text.replace("\u03bc", "\u00b5")
     assert shown == "50 \u00b5g, \u2265 39\u00b0C, 40 \u00d7 10^9"
+
+
+@pytest.mark.parametrize(
+    ("power", "size", "after", "said"),
+    [("5", 10, "", "10^5"), ("9", 7, "/L", "10^9/L"), ("-5", 7, " g", "10^-5 g")],
+)
+def test_a_power_of_ten_is_read_whatever_its_size_sign_and_unit(read, power, size, after, said):
+    """A line that is typed again has only what was read."""
+    page = canvas.Canvas(out := io.BytesIO(), invariant=1)
+    text = page.beginText(60, 720)
+    for piece, points, rise in (("Count 4 x 10", 12, 0), (power, size, 4.5), (after, 12, 0)):
+        text.setFont("Helvetica", points)
+        text.setRise(rise)
+        text.textOut(piece)
+    page.drawText(text)
+    page.save()
+    assert read(out.getvalue()).reading.text == f"Count 4 x {said}"
 
 
 def test_the_font_that_stands_in_for_symbol_and_wingdings_shows_the_signs_of_both():
