@@ -169,7 +169,7 @@ def _note_tabbed_ticks(rows: Sequence[Row]) -> list[Row]:
     def note(part: Paragraph | Table, place: int) -> Paragraph | Table:
         if isinstance(part, Table):
             return part
-        return part._replace(text=columns[place].note_ticks(part.text, part.style))
+        return part._replace(text=columns[place].note_ticks(part.text))
 
     return [
         row._replace(

@@ -1,4 +1,4 @@
-"""A copy sets no tabs in a cell, so a tick that was placed with them says where it stood."""
+"""A copy sets no tabs in a cell, so a tick that was placed with them says that it has lost its place."""
 
 import pytest
 
@@ -14,9 +14,9 @@ UNKNOWN = "[placed with tabs, position not shown]"
 @pytest.mark.parametrize(
     ("heading", "answer", "said"),
     [
-        ("Yes\tNo", "X", "X [under Yes]"),
-        ("Yes\tNo", "\tX", "X [under No]"),
-        ("\tYes\t\tNo", "\t\t\tX", "X [under No]"),
+        ("Yes\tNo", "X", f"X {UNKNOWN}"),
+        ("Yes\tNo", "\tX", f"X {UNKNOWN}"),
+        ("\tYes\t\tNo", "\t\t\tX", f"X {UNKNOWN}"),
         ("Yes\t\tNo", "\tX", f"X {UNKNOWN}"),
         ("Unknown\tYes\tNo", "\t\tX", f"X {UNKNOWN}"),
         ("Mother\tFather", "Seen\tX", f"Seen X {UNKNOWN}"),
@@ -24,7 +24,7 @@ UNKNOWN = "[placed with tabs, position not shown]"
         ("Done", "\tX", "X"),
     ],
 )
-def test_a_tick_in_a_cell_names_its_heading_or_says_that_it_cannot(read, heading, answer, said):
-    """A heading is named only where the tabs leave no doubt: a long word can pass a tab stop."""
+def test_a_tick_in_a_cell_says_that_its_position_is_not_shown(read, heading, answer, said):
+    """A tick that stands in order among its answers, or alone, needs no note."""
     rows = [["Question", tabbed(heading)], ["Seen alone", tabbed(answer)]]
     assert read(files.docx(made.table(rows))).reading.text.endswith(f"Seen alone\t{said}")
