@@ -7,7 +7,7 @@ from typing import NamedTuple
 from services.redaction.chronology.copies import COVERED, HIDDEN
 from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.lines import Line, get_words, sort_lines
-from services.redaction.chronology.merged import Source
+from services.redaction.chronology.merged import Source, find_repeats
 from services.redaction.chronology.paragraphs import PART, TEXT
 from services.redaction.chronology.rows import Reason, Rows
 from services.redaction.chronology.tables import fold_cells
@@ -113,9 +113,11 @@ def _is_only_marks(line: Line) -> bool:
     return not _MARK.sub("", "".join(line.cells)).strip()
 
 
-def list_unused(sources: Iterable[Source], dating: Dating) -> list[Listed]:
+def list_unused(sources: Sequence[Source], dating: Dating) -> list[Listed]:
     """What is no event in each file, in the file's order. Words and places come from its copy."""
-    return [one for source in sources for one in _list_file(source, dating)]
+    repeats = find_repeats(sources)
+    first_sent = (source for source in sources if source.id not in repeats)
+    return [listed for source in first_sent for listed in _list_file(source, dating)]
 
 
 def _list_file(source: Source, dating: Dating) -> Iterator[Listed]:

@@ -1,6 +1,7 @@
 """The rows of several files in one order, with the words and dates of one audience."""
 
 import re
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -12,14 +13,16 @@ from typing import NamedTuple
 from services.redaction.chronology.columns import Column, is_date
 from services.redaction.chronology.copies import BIRTH, HIDDEN, Copy
 from services.redaction.chronology.dating import Dating, Days
+from services.redaction.chronology.event_dates import CopiedDate, read_copied_date, read_copied_end
 from services.redaction.chronology.lines import tuples_as
 from services.redaction.chronology.paragraphs import TEXT
 from services.redaction.chronology.rows import FLAGS, GUESSES, Flag, Row, Rows
 from services.redaction.chronology.tables import cell, place, strip_headings
 from services.redaction.chronology.titles import says_only_whose
 from services.redaction.chronology.when import IN_FIGURES, MONTH, When
-from services.redaction.domain.register.entries import DateStyle
+from services.redaction.domain.register.entries import DateStyle, Register
 from services.redaction.domain.withholding.withheld import WITHHELD
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.system.heap import collector_paused
 from shared.text.folding import fold_case
 
@@ -27,6 +30,7 @@ _DATES = (Column.DATE, Column.END_DATE)
 _TIMES = (Column.TIME, Column.END_TIME)
 _LONGEST_HEADING = 60
 _NEAR = 20  # rows
+_WITH_NAMES = Dating(Audience(AudienceKind.OWN), Register())
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,8 +56,8 @@ class Source:
 class Event(NamedTuple):
     """A row in the merged chronology. ``number`` counts the rows that the audience has of its file.
 
-    ``when`` is the true date, for ``Dating`` alone to write, and empty where it is ``hidden``:
-    withheld or covered.
+    ``when`` is the true date, for ``Dating`` alone to write, or the month where the copy has no
+    more. It is empty where it is ``hidden``: withheld, covered, or only a label in the copy.
     """
 
     source: Source
@@ -157,7 +161,8 @@ class Event(NamedTuple):
         if not self.row.flags or self.hidden:
             return []
         found = [said for flag, (said, _) in FLAGS.items() if self.row.flags & flag]
-        if not self.birth:  # that its figures fit both orders would narrow the day down
+        is_as_read = not self.birth and len(self.when.start) >= len(self.row.when.start)
+        if is_as_read:  # that its figures fit both orders would narrow a hidden day down
             found += [said for flag, said in GUESSES.items() if self.row.flags & flag]
         return ["Author's note", *found] if self.is_note else found
 
@@ -209,7 +214,7 @@ def _short(heading: str) -> str:
 
 
 @collector_paused()
-def merged(sources: Iterable[Source], dating: Dating | None = None) -> list[Event]:
+def merged(sources: Iterable[Source], dating: Dating = _WITH_NAMES) -> list[Event]:
     """Every row once, by date, time and sequence; those without a date last, as they stood.
 
     Where ``dating`` shows days but not that of a birth, the birth stands first in its month.
@@ -217,9 +222,8 @@ def merged(sources: Iterable[Source], dating: Dating | None = None) -> list[Even
     dated: list[Event] = []
     undated: list[Event] = []
     after: dict[int, str] = {}
-    for source in sources:
-        own = list(_events(source))
-        if dating and dating.swapped_births:
+    for own in _list_events_once(list(sources), dating):
+        if dating.swapped_births:
             _unswap_births(own, dating.swapped_births)
         for above, event in pairwise(own):  # one without a time follows the row whose date it has
             if event.row.dated == above.row.dated and not event.when.time:
@@ -227,7 +231,7 @@ def merged(sources: Iterable[Source], dating: Dating | None = None) -> list[Even
         dated += sorted([one for one in own if one.when.start], key=attrgetter("row.rank"))
         undated += [one for one in own if not one.when.start]
     dated.sort(key=attrgetter("row.sequence"))  # each sort keeps the order of its equals
-    exact = dating if dating and dating.style is DateStyle.EXACT else None
+    exact = dating if dating.style is DateStyle.EXACT else None
     days = {(one.when.start, one.birth) for one in dated} if exact else set()
     secret = {(day, birth) for day, birth in days if exact and exact.is_secret(day, birth=birth)}
 
@@ -237,6 +241,45 @@ def merged(sources: Iterable[Source], dating: Dating | None = None) -> list[Even
 
     dated.sort(key=moment)
     return dated + undated
+
+
+def find_repeats(sources: Sequence[Source]) -> dict[str, str]:
+    """Return the id of each file that reads just like an earlier one, with the id of the first.
+
+    Two agencies may each have recorded the same, so only one agency's files are compared.
+    """
+    firsts: dict[tuple[str, int], list[Source]] = defaultdict(list)
+    repeats = {}
+    for source in sources:
+        as_long = firsts[source.agency, len(source.copy.lines)]
+        if first := next((earlier for earlier in as_long if _read_alike(earlier, source)), None):
+            repeats[source.id] = first.id
+        else:
+            as_long.append(source)
+    return repeats
+
+
+def _read_alike(first: Source, second: Source) -> bool:
+    pairs = zip(first.copy.lines, second.copy.lines, strict=True)
+    return all(list(line.cells) == list(other.cells) for line, other in pairs)
+
+
+def _list_events_once(sources: Sequence[Source], dating: Dating) -> Iterator[list[Event]]:
+    """Yield each file's events, without those that it gave already when it was first sent.
+
+    Only the reader's own files count, so she loses no row to a file that she does not have.
+    """
+    repeats = find_repeats(sources)
+    sent_twice = {*repeats, *repeats.values()}
+    given = set()
+    for source in sources:
+        events = list(_events(source, dating))
+        if source.id in sent_twice:
+            first = repeats.get(source.id, source.id)
+            keys = [(first, *event.row.lines, event.when) for event in events]
+            events = [event for event, key in zip(events, keys, strict=True) if key not in given]
+            given.update(keys)
+        yield events
 
 
 def _unswap_births(events: list[Event], births: Mapping[str, str]) -> None:
@@ -267,7 +310,7 @@ def _unswap_births(events: list[Event], births: Mapping[str, str]) -> None:
             events[at] = event._replace(when=when, birth=True)
 
 
-def _events(source: Source) -> Iterator[Event]:
+def _events(source: Source, dating: Dating) -> Iterator[Event]:
     lines, number, rows = source.copy.lines, 0, source.rows.rows
     if not source.copy.guarded and all(map(attrgetter("cells"), lines)):  # as nearly always
         whens, no = map(attrgetter("when"), rows), repeat(False)  # noqa: FBT003
@@ -282,27 +325,49 @@ def _events(source: Source) -> Iterator[Event]:
         if row.band in hidden or (row.body and not lines[row.band].cells):
             yield Event(source, row, number, When(), hidden=True)
         elif row.dated in guarded or not guarded.isdisjoint(row.lines):
-            when, birth, covered = _guarded(source, row)
-            birth = birth or (row.band == row.dated and row.band in births)
-            yield Event(source, row, number, when, birth, covered)
+            is_beside_birth = row.band == row.dated and row.band in births
+            yield _guard(
+                Event(source, row, number, row.when), dating, is_beside_birth=is_beside_birth
+            )
         else:
             yield Event(source, row, number, row.when)
 
 
-def _guarded(source: Source, row: Row) -> tuple[When, bool, bool]:
-    roles = source.rows.tables[row.table][1]
-    dates, times = (
-        {
-            source.copy.guarded.get(f"{line} {place(roles, role)}")
-            for role in group
-            for line in (*row.lines, row.dated)
-        }
-        for group in (_DATES, _TIMES)
-    )
-    if HIDDEN in dates:
-        return When(), False, True
-    when = row.when._replace(time="", end_time="") if HIDDEN in times else row.when
-    return when, BIRTH in dates, False
+def _guard(event: Event, dating: Dating, *, is_beside_birth: bool) -> Event:
+    """Return an event without what its copy hides of its dates and times.
+
+    One that ``is_beside_birth`` may have its date from any cell of a line that has a birth.
+    """
+    row, copy = event.row, event.source.copy
+    roles = event.source.rows.tables[row.table][1]
+    lines = dict.fromkeys((row.dated, *row.lines))
+
+    def is_guarded(kind: str, *wanted: Column) -> bool:
+        cells = (f"{line} {place(roles, role)}" for role in wanted for line in lines)
+        return kind in map(copy.guarded.get, cells)
+
+    def quote(role: Column) -> str:
+        return " ".join(cell(copy.lines[line].cells, place(roles, role)) for line in lines).strip()
+
+    if is_guarded(HIDDEN, *_DATES):
+        return event._replace(when=When(), hidden=True)
+    when = row.when._replace(time="", end_time="") if is_guarded(HIDDEN, *_TIMES) else row.when
+
+    start, date_cell = CopiedDate(when.start), quote(Column.DATE)
+    is_from_text = row.flags & Flag.DATE_ELSEWHERE and place(roles, Column.DATE) == row.event
+    if is_guarded(BIRTH, Column.DATE):
+        start = read_copied_date(date_cell, when.start, dating, is_date_cell=not is_from_text)
+    elif is_beside_birth and not date_cell:
+        line = "\n".join(copy.lines[row.dated].cells)
+        start = read_copied_date(line, when.start, dating, is_date_cell=False)
+    if start.hidden or (when.start and not start.iso):
+        return event._replace(when=When(), hidden=start.hidden)
+
+    when = when._replace(start=start.iso)
+    if when.end and is_guarded(BIRTH, *_DATES) and not dating.is_secret(when.end):
+        end = read_copied_end(f"{date_cell} {quote(Column.END_DATE)}", when.end, dating)
+        when = when._replace(end=end)
+    return event._replace(when=when, birth=start.birth)
 
 
 @dataclass(frozen=True, slots=True)

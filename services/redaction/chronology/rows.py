@@ -22,6 +22,7 @@ from services.redaction.chronology.columns import (
     is_date,
     is_of_recording,
 )
+from services.redaction.chronology.event_dates import find_event_date
 from services.redaction.chronology.lines import Line, strip_lines, tuples_as
 from services.redaction.chronology.paragraphs import TEXT
 from services.redaction.chronology.table_dates import (
@@ -250,7 +251,9 @@ def take_in(
         roles = [Column.NOTES] * len(cells)
         if date := next(filter(is_date, cells), ""):
             roles[cells.index(date)] = Column.DATE
-        when = find_date(date or "\n".join(cells))._replace(uncertain=True)
+        when = (find_date(date) if date else find_event_date("\n".join(cells)))._replace(
+            uncertain=True
+        )
         flags = int(Flag.DATE_ELSEWHERE if when.start else Flag.DATE)
         key = secrets.token_hex(8)
         body = tuple(takewhile(lambda number: number not in wanted, (bodies or {}).get(at, ())))
@@ -371,7 +374,7 @@ class _Dates:
         return bool(self._lines[line].merged >> self._at.date & 1)
 
     def _find_elsewhere(self, line: int, text: str) -> _Dated:
-        when = find_date(self.normalise(text))._replace(uncertain=True)
+        when = find_event_date(self.normalise(text))._replace(uncertain=True)
         return _Dated(when, line, line, Flag.DATE_ELSEWHERE if when.start else 0)
 
     def _inherit(self, line: int, time: When) -> _Dated:

@@ -63,11 +63,13 @@ IN_FIGURES = re.compile(
 )
 """The day and month of a date in figures, in either order, and the sign between them."""
 _ASIDE = re.compile(r"(?i)\n|[(\[]|\b(?:aged?|recorded|entered|reported|written|logged)\b")
-_IN_TEXT = re.compile(
-    r"(?i)(?<![\w/.])(?:\d{1,4}[-./]\d\d?[-./]\d{2,4}"
+IN_TEXT = (
+    r"(?i:(?<![\w/.])(?:\d{1,4}[-./]\d\d?[-./]\d{2,4}"
     rf"|(?:(?:\d\d?(?:st|nd|rd|th)?|{ORDINAL})(?: of)?[- ])?"
-    rf"{_NAME}(?:(?: \d\d?(?:st|nd|rd|th)?)?,? \d{{4}}|-\d{{2,4}}))(?!\d)"
+    rf"{_NAME}(?:(?: \d\d?(?:st|nd|rd|th)?)?,? \d{{4}}|-\d{{2,4}}))(?!\d))"
 )
+"""A pattern for a day or a month with its year, among other words."""
+_IN_TEXT = re.compile(IN_TEXT)
 _SPELLED_YEAR = re.compile(rf"(?i){_NAME}.* (?:two thousand|nineteen|twenty)\b")
 _BULLET = re.compile(r"(?:[-*\u2022]|\d{1,3}[.)]|\d\d?\.\d\d?)\s+")
 _AFTER_DATE = re.compile(r"[-\u2013\u2014:,.|\s]*")

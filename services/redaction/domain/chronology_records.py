@@ -32,7 +32,8 @@ class ChronologyFile:
 class ColumnMapping:
     """What the columns under one agency's headings hold; none if the table is no chronology.
 
-    ``id`` is a keyed hash of the agency and the headings.
+    ``id`` is a keyed hash of the agency and the headings. With a file's place after it, the record
+    says only whether the table is left out of that file.
     """
 
     id: str

@@ -134,7 +134,7 @@ def understood(document: str, who: Subject, workshop: Workshop) -> list[Understo
     made = []
     for item in items:
         lines = read_lines(open_reading(item, workshop.vault, actor))
-        found = found_in(lines, review, workshop)
+        found = found_in(item, lines, review, workshop)
         taken_in = open_rows(files[item.id], workshop.vault).taken_in if item.id in files else ()
         rows = read_rows(item, found, lines, taken_in)
         file = _understood(item, found, rows, lines, words=words)

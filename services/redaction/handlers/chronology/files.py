@@ -111,12 +111,16 @@ def readable_items(document: str, uow: UnitOfWork) -> list[Item]:
 
 
 def found_in(
+    item: Item,
     lines: Sequence[Line],
     review: Review,
     workshop: Workshop,
     told: Mapping[str, Sequence[str]] | None = None,
 ) -> list[Found]:
-    """A file's tables, with the columns that were confirmed for its agency or just ``told``."""
+    """A file's tables, with the columns that were confirmed for its agency or just ``told``.
+
+    ``told`` is by the ids of ``ColumnMapping``.
+    """
     every = tables.tables_in(lines)
     with workshop.units() as uow:
         sealed = uow.get(CaseRegister, review.case).sealed_salt
@@ -128,13 +132,21 @@ def found_in(
         if lines[table.lines[0]].table == TEXT:  # no headings show that another file's are alike
             headings = f"paragraphs {review.id}"
         mapping = fingerprint(salt, f"{review.agency} {len(table.columns)} {headings}")
-        if mapping not in mappings:
+        own_answer = mappings.get(_name_own_answer(mapping, item))
+        if own_answer is not None and not own_answer:
+            found.append(Found(table, mapping, taken=False, confirmed=True))
+        elif mapping not in mappings:
             found.append(Found(table, mapping, likely, confirmed=False))
         elif roles := tuple(map(Column, mappings[mapping])):
             found.append(Found(tables.with_columns(table, roles, lines), mapping, True, True))  # noqa: FBT003
-        else:
+        else:  # Releases up to 0.7.0 left a table out of all the agency's files.
             found.append(Found(table, mapping, taken=False, confirmed=True))
     return found
+
+
+def _name_own_answer(mapping: str, item: Item) -> str:
+    """Return the id of what was said of a table in one file, which outlasts a new reading."""
+    return f"{mapping}.{item.document}.{item.path}"
 
 
 def import_document(document: str, request: str, workshop: Workshop) -> None:
@@ -167,9 +179,9 @@ def confirm(
 ) -> None:
     """Keep what the columns of a file's tables hold, for all files of its agency in the case.
 
-    ``told`` is by mapping, and empty for a table that is no chronology. ``taken_in`` are the
-    listed lines of this file that are to be events; None leaves them as they are. Raises Invalid
-    ``columns-invalid``, and Conflict ``document-closed``.
+    ``told`` is by mapping, and empty for a table to leave out, which holds for this file alone.
+    ``taken_in`` are the listed lines of this file that are to be events; None leaves them as they
+    are. Raises Invalid ``columns-invalid``, and Conflict ``document-closed``.
     """
     with workshop.units() as uow:
         review = uow.get(Review, item.document)
@@ -178,7 +190,9 @@ def confirm(
         theirs = [one for one in current_files(item.case, uow) if one.agency == review.agency]
         others = [(uow.get(Item, one.id), uow.get(Review, one.document)) for one in theirs]
     lines = read_lines(open_reading(item, workshop.vault, MERGER))
-    widths = {one.mapping: len(one.table.columns) for one in found_in(lines, review, workshop)}
+    widths = {
+        one.mapping: len(one.table.columns) for one in found_in(item, lines, review, workshop)
+    }
     for mapping, roles in told.items():
         if mapping not in widths or len(roles) not in {0, widths[mapping]}:
             raise Invalid(
@@ -188,17 +202,19 @@ def confirm(
             raise Invalid("columns-invalid", f"{wrong}.")
     if not all(0 <= at < len(lines) for at in taken_in or ()):
         raise Invalid("columns-invalid", "Add only lines that are listed for this file.")
+    answers = {mapping: tuple(roles) for mapping, roles in told.items() if roles}
+    answers |= {_name_own_answer(mapping, item): tuple(roles) for mapping, roles in told.items()}
     every = {one.id: (one, its) for one, its in [(item, review), *others]}
     files = [
-        _file(one, its, "", workshop, told, taken_in=taken_in, is_answered=True)
+        _file(one, its, "", workshop, answers, taken_in=taken_in, is_answered=True)
         if one.id == item.id
-        else _file(one, its, "", workshop, told)
+        else _file(one, its, "", workshop, answers)
         for one, its in every.values()
     ]
     facts: dict[str, str | int] = {"actor": person, "document": review.id, "tables": len(told)}
     workshop.vault.log(LogEntry(new_id("log"), "chronology-confirmed", item.case, facts))
     with workshop.units() as uow:
-        for mapping, roles in told.items():
+        for mapping, roles in answers.items():
             record = ColumnMapping(
                 mapping, item.case, tuple(map(str, roles)), person, workshop.clock.now()
             )
@@ -231,7 +247,7 @@ def _file(
         known = next(iter(uow.find(ChronologyFile, id=item.id)), None)
         before = [] if known else _earlier(review, uow)
     lines = read_lines(open_reading(item, vault, MERGER))
-    found = found_in(lines, review, workshop, told)
+    found = found_in(item, lines, review, workshop, told)
     taken = [one for one in found if one.taken]
     has_messages = not taken and _count_messages(lines) >= _LEAST_MESSAGES
     if not (taken or known or before or taken_in or has_messages):

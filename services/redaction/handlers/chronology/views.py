@@ -13,7 +13,7 @@ from services.redaction.chronology.coverage import Shortfall, count_passages_lef
 from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.export import export
 from services.redaction.chronology.listing import Listed, list_unused
-from services.redaction.chronology.merged import Event, Source, merged
+from services.redaction.chronology.merged import Event, Source, find_repeats, merged
 from services.redaction.domain.chronology_records import ChronologyCopy, ChronologyFile
 from services.redaction.domain.records import CaseRegister, Edition, EditionState, Item, Review
 from services.redaction.domain.register.entries import Entry, EntryKind
@@ -100,8 +100,10 @@ class Chronology:
     def list_shortfalls(self) -> list[tuple[ReadableFile, Shortfall]]:
         """Return the viewer's files that gave no events, or that have text besides them."""
         giving = {event.source.id: event.source for event in self.events}
-        found = []
+        repeats, found = find_repeats(self.sources), []
         for file in self.readable:
+            if repeats.get(file.item.id) in giving:
+                continue  # all that is said of the first is true of it
             if file.item.id not in giving:
                 found.append((file, Shortfall(file.cited, file.sender)))
             elif passages := count_passages_left(giving[file.item.id]):

@@ -517,3 +517,28 @@ def test_rows_and_copies_in_the_shape_of_0_2_0_keep_their_meaning(case):
     case.confirm("doc-h", take=line)
     first, taken, last = case.rows(REVIEWER)
     assert ([first, last], taken["date"]) == (before, "2016-03-09")
+
+
+def test_a_file_that_is_sent_twice_gives_its_rows_once(case):
+    """Nor is its reader told that the second gave none."""
+    for document in ("doc-1", "doc-2"):
+        case.send(document, POLICE, "police")
+    case.confirm("doc-1")
+    case.share("doc-2")
+    assert len(case.rows(MANAGER)) == len(case.rows(REVIEWER)) == len(POLICE)
+    case.share("doc-1")
+    answer = case.ask(REVIEWER).json
+    assert answer["total"] == len(POLICE)
+    assert not answer.get("incomplete")
+
+
+@pytest.mark.parametrize("order", [("doc-1", "doc-2"), ("doc-2", "doc-1")])
+def test_leaving_one_file_out_keeps_the_rows_of_another_with_its_headings(case, order):
+    """Whichever is answered first, and the answer can be changed."""
+    case.send("doc-1", POLICE, "police")
+    case.send("doc-2", HEALTH, "police")
+    for document in order:
+        case.confirm(document, **{"table-1": "yes" if document == "doc-1" else "no"})
+    assert len(case.rows(MANAGER)) == len(POLICE)
+    case.confirm("doc-2")
+    assert len(case.rows(MANAGER)) == len(POLICE) + len(HEALTH)
