@@ -13,7 +13,7 @@ from shared.text.dates import PartialDate, WrittenDate, read_date, tidy_date
 from shared.text.numbers import ORDINAL
 
 _PART_OF_PERIOD = re.compile(r"\b(?:early|late|mid|beginning|start|middle|end)\b[ -]?")
-_JOINER = re.compile(r" ?(?:,? ?\b(?:and|or|to|until)\b|[-/,&]) ?")
+_JOINER = re.compile(r" ?(?:,? ?\b(?:and|or|to|until|till)\b|[-/,&]) ?")
 _JOINED_BY = {"or": " or ", "and": " and ", "&": " and ", "": ", "}
 _RANGE = " to "
 _DAY_AND_YEAR = re.compile(r"(?:the )?(?P<day>\d\d?)(?: ?(?:st|nd|rd|th))?,? (?P<year>\d{4})")

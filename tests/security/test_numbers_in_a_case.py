@@ -50,3 +50,27 @@ def test_a_dose_that_equals_an_identifier_is_asked_about(case, source, number):
     case.decide("other", number, "rejected", scope="here")
     case.share("other")
     assert f"given {number} units" in case.read("other")
+
+
+def test_a_sum_of_money_does_not_go_with_a_short_identifier(case):
+    """The same figures without a currency sign are still asked about."""
+    case.upload("source", "Pupil number: 731")
+    case.upload("sum", "The arrears were £731 by then.")
+    case.upload("bare", "It was filed under 731 by then.")
+    case.decide("source", "731", "accepted", scope="case")
+    assert list_marks(case, "sum") == {}
+    assert "731" in list_marks(case, "bare")
+    case.share("sum")
+    assert "£731" in case.read("sum")
+
+
+def test_a_day_or_month_of_birth_in_its_own_cell_is_sought_nowhere_else(case):
+    """By itself it tells nothing, and the same figures are counts and other dates."""
+    other = "There were 14 visits by 19 Jun 2026 and 14/11/2026, and 11 calls."
+    case.upload("source", "Name\tDOB_DD\tDOB_MM\nKyle Brennan\t19\tJun\nJo Bloggs\t14\t11\n")
+    case.upload("other", other)
+    for part in ("Jun", "14", "11"):
+        assert case.decide("source", part, "accepted", scope="case")["error"] is None
+    assert set(list_marks(case, "other")) == {"19 Jun 2026", "14/11/2026"}
+    case.share("other")
+    assert other in " ".join(case.read("other").split())

@@ -19,7 +19,7 @@ from shared.text.folding import fold
 
 LONGEST = 60
 """Characters of a heading."""
-DAY_OF_BIRTH = "Day of birth"
+AGE_OR_BIRTH = "Age or date of birth"
 REPLIES = words("yes no")
 
 _REMARK = re.compile(r"(?<=\S) ?\([^()]*\)|'s\b")
@@ -27,8 +27,8 @@ _OF_A_PROGRAM = re.compile(r"[A-Za-z][a-z]+(?:[A-Z][A-Za-z0-9]*)+|[A-Za-z0-9]+(?
 _FIELD = re.compile(rf"{_OF_A_PROGRAM.pattern}|[A-Z]{{3,}}[a-z][A-Za-z0-9]+")
 _PARTICLE = 3  # letters: "De", "Van"
 _BIRTH = re.compile(
-    r"\b(?:dobs?|d o b|d of b|(?:dates?|day|dt) ?(?:of ?)?birth|birth ?(?:date|day|dt)s?)\b"
-    r"|\bborn(?: on)?$|^birth$|dyddiad geni"
+    r"\b(?:dobs?|d o b|d of b|(?:dates?|day|month|dt) ?(?:of ?)?birth)\b"
+    r"|\bbirth ?(?:date|day|month|dt)s?\b|\bborn(?: on)?$|^birth$|dyddiad geni"
 )
 _PART_OF_NAME = re.compile(
     r"\b(?:surname|forename|(?:first|last|given|family|middle|maiden) ?name)s?$"
@@ -101,7 +101,7 @@ def heading(cell: str) -> Heading | None:
     said = words_of(bare)
     line = " ".join(said)
     if _BIRTH.search(line) or line.replace(" ", "") == "dob" or announces_birth(bare):
-        return Heading(Holds.BIRTH, DAY_OF_BIRTH if "day" in said else "Date of birth")
+        return Heading(Holds.BIRTH, AGE_OR_BIRTH if "age" in said else "Date of birth")
     if not said or not _TIMES.isdisjoint(said):
         return None
     if holds := _of_a_person(cell, said, line):

@@ -36,6 +36,7 @@ from services.redaction.domain.detection.overlap import DROP_BELOW, PEOPLE, move
 from services.redaction.domain.reading.model import Block
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span, made_by
+from shared.text.date_names import month_number
 
 Read = Callable[[str], list[Span]]
 """Every rule's spans for a text."""
@@ -370,7 +371,7 @@ class _Table:
         if said.holds is Holds.AGE:
             if _YEARS.fullmatch(cell):
                 self._more.append(_span(start, end, _C.AGE, "age", Reason.QUASI_ID))
-        elif said.label == headings.DAY_OF_BIRTH and _YEARS.fullmatch(cell):
+        elif _is_part_of_birth(said, cell):
             self._more.append(_span(start, end, _C.DATE_OF_BIRTH, BIRTH, Reason.DIRECT_ID))
         elif self._is_open(said, cell):
             self._asked.setdefault((said, cell), []).append(start)
@@ -450,6 +451,13 @@ class _Table:
             if spans:
                 best = max(spans, key=lambda s: (bool(s.entry), s.end - s.start, s.confidence))
                 yield moved(best, one.start, one.end)
+
+
+def _is_part_of_birth(said: Heading, cell: str) -> bool:
+    """Return whether a cell under a heading of birth holds only a day or a month."""
+    if said.holds is not Holds.BIRTH or said.label == headings.AGE_OR_BIRTH:
+        return False
+    return bool(_YEARS.fullmatch(cell) or month_number(cell))
 
 
 def _ways(one: Boxed) -> tuple[tuple[str, str], ...]:

@@ -18,6 +18,7 @@ from services.redaction.detectors.registered.mentions import Hit
 from services.redaction.detectors.registered.naming import NAME, Naming
 from services.redaction.detectors.registered.variants import POSTCODE, FormKind
 from services.redaction.detectors.scoring.names import plain
+from services.redaction.detectors.structured.dates.whole_dates import is_of_another_date
 from services.redaction.detectors.text.folding import squash
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span
@@ -48,6 +49,7 @@ class _Held(NamedTuple):
     label: str
     entry: str
     guessed: bool = False
+    born: date | None = None
 
 
 class HeldNumbers:
@@ -93,6 +95,8 @@ class HeldNumbers:
         held = self.values.get(form)
         if held is None or not (exact or _misread(text[start:end], form)):
             return
+        if held.born and is_of_another_date(text, start, end, held.born):
+            return
         if held.guessed or len(form) < (_JOINED_FROM if exact else _ANYWHERE_FROM):
             stands = _alone(text, start, end)
         else:
@@ -129,7 +133,8 @@ def _values(register: Register) -> dict[str, _Held]:
             held = _Held(*kind_of(identifier.type), entry.label)
             values |= dict.fromkeys(_kept_as(identifier.value), held)
         for day in _days(entry.dob):
-            values.setdefault(day, _Held(Category.DATE_OF_BIRTH, "date of birth", entry.label))
+            held = _Held(Category.DATE_OF_BIRTH, "date of birth", entry.label, born=entry.dob)
+            values.setdefault(day, held)
     return values
 
 

@@ -12,7 +12,7 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import Any, NamedTuple
 
-from services.redaction.domain.dates.birth_dates import BIRTH, SAME_DAY, name_days
+from services.redaction.domain.dates.birth_dates import AFTER_A_NAME, BIRTH, SAME_DAY, name_days
 from services.redaction.domain.detection.overlap import DETAILS, PEOPLE
 from services.redaction.domain.marks.decisions import BY_RULES, is_given, is_unsure
 from services.redaction.domain.marks.groups import NAMED
@@ -278,7 +278,7 @@ class Terms:
             form = self.labeller.normal(words)
             row = RowKey(Owner.LABEL, self.labeller.label(key.label, words), doubt)
         self._terms[known] = Term(name, row, key.category, registered, form)
-        if key.label == BIRTH and not registered:
+        if key.label in {BIRTH, AFTER_A_NAME} and not registered:
             self._terms[known].same_day = self._name_day(words)
         return self._terms[known]
 

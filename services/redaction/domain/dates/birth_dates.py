@@ -34,6 +34,8 @@ CONFIRMED = {
 _UNCONFIRMED = {confirmed: unclear for unclear, confirmed in CONFIRMED.items()}
 QUESTIONS = frozenset({*CONFIRMED, *CONFIRMED.values()})
 """Marks with these labels are answered each in its own place, and never for the whole case."""
+AFTER_A_NAME = "date (years before the others, and after a name)"
+"""It is hidden and sought as a birth is. But no word says that it is one, so no copy does."""
 SAME_DAY = "date (the same day as a birth)"
 """It lies on an ordinary date's own mark, which is all that counts once this one is kept."""
 

@@ -16,7 +16,7 @@ _NUMBERS = frozenset({
     Category.FINANCIAL, Category.HEALTH_NUMBER, Category.PHONE, Category.POLICE_NUMBER,
     Category.STAFF_NUMBER, Category.STATE_NUMBER, Category.VEHICLE,
 })  # fmt: skip
-_GUESSED_IN_A_NUMBER = _NUMBERS | {Category.DATE}
+_GUESSED_IN_A_NUMBER = _NUMBERS | {Category.DATE, Category.DATE_OF_BIRTH}
 
 
 def drop_marks_in_taken_numbers(

@@ -15,6 +15,8 @@ from datetime import datetime
 from typing import Protocol
 
 from services.redaction.domain.dates.birth_dates import (
+    AFTER_A_NAME,
+    BIRTH,
     CONFIRMED,
     QUESTIONS,
     SAME_DAY,
@@ -371,6 +373,9 @@ def _with_decision(
     decided = replace(
         fresh, state=earlier.state, decided_by=earlier.decided_by, decided_at=earlier.decided_at
     )
+    if (fresh.id, fresh.label, BIRTH) == (earlier.id, AFTER_A_NAME, earlier.label):
+        # Releases up to 0.7.0 called it a birth, and another label would close their copies.
+        decided = replace(decided, label=BIRTH)
     is_set_aside = fresh.category == Category.POSSIBLE_NAME
     if is_set_aside and fresh.item != earlier.item and _is_hidden_name(earlier):
         # The judge must not show what a person took out. In the same file the old mark stays.

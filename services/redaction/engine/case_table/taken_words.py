@@ -32,6 +32,7 @@ from services.redaction.detectors.ner.words import (
 from services.redaction.detectors.scoring.context import before, opens_sentence
 from services.redaction.detectors.structured.identifiers.same_numbers import (
     is_identifier,
+    is_sum,
     reads_as_quantity,
 )
 from services.redaction.detectors.text.keyword_index import finished
@@ -443,12 +444,19 @@ def _list_matches(text: str, sought: Sequence[Taken]) -> Iterator[_Match]:
                 if not exact.touches(start, end):
                     places.append((start, end))
 
-        for start, end in sorted(places):
+        for start, end in sorted(_drop_sums(text, places, taken)):
             span = taken.like._replace(start=start, end=end)
             may_be_words = taken.is_everyday and not _reads_as_taken(text, span, taken)
             if may_be_words or (is_identifier(span) and reads_as_quantity(text, start, end)):
                 span = span._replace(detector=BY_EVERYDAY, confidence=UNSURE)
             yield _Match(taken, span)
+
+
+def _drop_sums(text: str, places: list[tuple[int, int]], taken: Taken) -> list[tuple[int, int]]:
+    """Return the places without those where an identifier's figures are a sum of money."""
+    if not is_identifier(taken.like):
+        return places
+    return [place for place in places if not is_sum(text, *place)]
 
 
 def _match_run(text: str, run: Sequence[re.Match[str]], taken: Taken) -> tuple[int, int] | None:

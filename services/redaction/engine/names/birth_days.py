@@ -5,11 +5,17 @@ Such a day spreads through a case as a name does, by its key. This module does n
 
 from collections.abc import Collection, Iterable, Iterator
 
-from services.redaction.domain.dates.birth_dates import BIRTH, QUESTIONS, SAME_DAY, name_days
+from services.redaction.domain.dates.birth_dates import (
+    AFTER_A_NAME,
+    BIRTH,
+    QUESTIONS,
+    SAME_DAY,
+    name_days,
+)
 from services.redaction.domain.detection.found_names import BY_CASE, derive_day_key
 from services.redaction.domain.spans import BY_HAND, UNSURE, Category, Reason, Span
 
-_OF_BIRTHS = QUESTIONS | {BIRTH}
+_OF_BIRTHS = QUESTIONS | {BIRTH, AFTER_A_NAME}
 
 
 def list_births(text: str, spans: Iterable[Span], salt: bytes) -> Iterator[tuple[int, Span]]:

@@ -22,6 +22,12 @@ _END = r"(?:st|nd|rd|th)?"
 _NUMERIC = re.compile(rf"(?<!\d)(?=(\d{{1,4}}){_END}{_GAP}(\d{{1,2}}){_GAP}(\d{{1,4}})(?!\d))")
 _END_OF_ISO = re.compile(r"(?<=(?<![\w./-])(?:19|20)\d\d-)\d\d-\d\d[\s,]")
 """Month and day of a whole ISO date, which make no second date with the hour or year after them."""
+_ENDED_BY_YEAR = re.compile(
+    rf"(?<![\w./-])(?:\d\d?([./-])\d\d?\1|\d\d?{_END} {_MONTH} |{_MONTH} \d\d?{_END}, )\d{{4}}\s\Z",
+    re.IGNORECASE,
+)
+"""A whole date, whose year makes no second date with the time or the date after it."""
+_LONGEST_DATE = len("September 30th, 2025 ")
 _DAY_FIRST = re.compile(
     rf"(?<!\d)(\d{{1,2}}){_END}{_GAP}?{_MONTH}{_GAP}?(\d{{4}}|\d{{2}})(?!\d)", re.IGNORECASE
 )
@@ -42,7 +48,9 @@ def days(text: str) -> Iterator[Day]:
     for hit in _NUMERIC.finditer(text):
         first, middle, last = hit.groups()
         if len(first) == _FULL_YEAR:
-            yield from _both_ways(int(first), int(middle), int(last))
+            after_year = hit.end(1) + 1
+            if not _ENDED_BY_YEAR.search(text, max(0, after_year - _LONGEST_DATE), after_year):
+                yield from _both_ways(int(first), int(middle), int(last))
         elif len(last) in {2, _FULL_YEAR} and not _END_OF_ISO.match(text, hit.start()):
             yield from _both_ways(int(last), int(middle), int(first))
     for hit in _DAY_FIRST.finditer(text):

@@ -16,6 +16,7 @@ from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.detectors.word_lists.word_names import FORENAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
+from shared.text.date_lists import find_dates
 
 _LABEL = re.compile(
     r"\n(?:\[?\d{1,2}[:.]\d{2}(?:[:.]\d{2})?\]?[ -]*)?([A-Za-z][A-Za-z0-9_.]{1,15}):[ \t]"
@@ -90,6 +91,8 @@ def _is_remark(sender: re.Match[str]) -> bool:
     head = sender.group()[: sender.start("v") - sender.start()]
     if "," in head or "[" in head:
         return False  # as a telephone writes it
+    if any(found.read.exact() for found in find_dates(sender.group("v"))):
+        return True  # "09:04 On 13/01/2026 Kyle Brennan (DOB: ..."
     parts = sender.group("v").split()
     worded = any(part.islower() and ordinary(part) for part in parts[1:])
     return len(parts) > 1 and (worded or not _somebody(sender.group("v")))

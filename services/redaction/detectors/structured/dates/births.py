@@ -13,6 +13,7 @@ from datetime import date
 import ahocorasick
 
 from services.redaction.detectors.structured.dates.date_parser import MONTH_BUT_MAY, Births
+from services.redaction.detectors.structured.dates.whole_dates import is_of_another_date
 from services.redaction.detectors.text import windows
 from services.redaction.detectors.text.spoken_numbers import SAID_YEARS, as_said
 from services.redaction.domain.dates.birth_dates import list_days
@@ -68,7 +69,7 @@ def written_births(text: str, births: Births) -> Iterator[Mention]:
         if not named and not (figures and _stands_apart(text, start, end)):
             continue
         for day in list_days(f"{found['day']}/{named or figures}/{found['year']}"):
-            if day in births.days:
+            if day in births.days and not is_of_another_date(text, start, end, day):
                 yield start, end, day
 
 

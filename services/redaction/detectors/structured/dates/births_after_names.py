@@ -1,7 +1,8 @@
 """Dates of birth that no word announces: "DEAN HARGREAVES 04/02/1991" in a police log.
 
 A date straight after a name is as often the day on which that person signed or visited. The
-record's other dates tell them apart: a birth is years before them.
+record's other dates tell them apart: a birth is years before them. So is a conviction, which is why
+such a date is hidden as a birth is, but is not called one.
 """
 
 import re
@@ -10,7 +11,12 @@ from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 from itertools import pairwise
 
-from services.redaction.domain.dates.birth_dates import BIRTH, UNCLEAR, get_today, read_as_birth
+from services.redaction.domain.dates.birth_dates import (
+    AFTER_A_NAME,
+    UNCLEAR,
+    get_today,
+    read_as_birth,
+)
 from services.redaction.domain.detection.overlap import PEOPLE, SURE
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span
@@ -25,7 +31,7 @@ _CERTAIN = 0.85
 
 
 def mark_births_after_names(text: str, spans: Sequence[Span], register: Register) -> list[Span]:
-    """Return the spans, which are in order, with such dates as births or as unclear."""
+    """Return the spans, which are in order, with such dates as likely births or as unclear."""
     names = _find_names_before_dates(text, spans)
     if not names:
         return list(spans)
@@ -46,11 +52,13 @@ def mark_births_after_names(text: str, spans: Sequence[Span], register: Register
         # Nobody is born twice: one of two such days is a conviction or a move.
         is_only_day = len(days_by_name[_fold_name(text, names[span])]) == 1
         is_birth = (
-            label == BIRTH and is_only_day and _may_have_birth(text, names[span], span, register)
+            label == AFTER_A_NAME
+            and is_only_day
+            and _may_have_birth(text, names[span], span, register)
         )
         changed[span] = span._replace(
             category=Category.DATE_OF_BIRTH,
-            label=BIRTH if is_birth else UNCLEAR,
+            label=AFTER_A_NAME if is_birth else UNCLEAR,
             reason=Reason.DIRECT_ID,
             confidence=_CERTAIN if is_birth else SURE,
         )
@@ -100,7 +108,7 @@ def _judge(day: date, period: Sequence[date], incident: date | None, today: date
         latest = incident - _YEARS_BEFORE if incident else today - _FAR
         return UNCLEAR if day <= latest else ""
     if day <= period[0] - _YEARS_BEFORE:
-        return BIRTH
+        return AFTER_A_NAME
     if day <= period[0] - _YEAR:
         return UNCLEAR
     # A record's few old dates, as in a medical history, must not put every birth in its period.

@@ -40,7 +40,7 @@ _END = r"(?!(?!T[0-9]{2}:?[0-9]{2})\w)"
 _IN_PARTS = (
     r"(?P<one>[0-9](?<![A-Za-z0-9][0-9])(?<![^a-z]/[0-9])(?<![^a-z][a-z]/[0-9])[0-9]?)"
     r"(?:(?![0-9])(?:"
-    rf"{_TH}(?:[ ]?(?:-|/|,|&|and|to|or|until)[ ]?(?:the )?[0-9]{{1,2}}{_TH}){{0,4}}[ \t\n]{{0,3}}[-./]?(?:day[ \n])?(?:of[ \n])?(?P<month>{_MONTH})\.?"
+    rf"{_TH}(?:[ ]?(?:-|/|,|&|and|to|or|until|till)[ ]?(?:the )?[0-9]{{1,2}}{_TH}){{0,4}}[ \t\n]{{0,3}}[-./]?(?:day[ \n])?(?:of[ \n])?(?P<month>{_MONTH})\.?"
     rf"(?:(?:,?[ \t\n.\-/]{{1,3}}(?:of )?)(?P<year>{_YEAR}(?![0-9])|'?[0-9]{{2}}(?![0-9:/]|-(?:[0-9]|(?i:{SHORT_MONTH}))|[ ]?(?i:st|nd|rd|th|am|pm|hrs)(?![a-z])|{_MEASURED}|[ ](?:[JFMASOND][a-z]{{2}})))|(?P<short>'[0-9]{{2}}|{_YEAR}(?![0-9])|[0-9]{{2}}(?![0-9A-Za-z:/])))?{_END}"
     rf"|[ ]?(?P<sep>[-./\\])(?:(?<=/)/)?[ ]?(?P<two>[0-9]{{1,2}})(?:[ ]?(?P=sep)(?:(?<=/)/)?[ ]?(?P<three>{_YEAR}|[0-9]{{2}}){_END}(?![./][0-9])|(?![0-9A-Za-z/%]|[.-][0-9]|[ ]{_MONTH}))"
     rf"|/(?P<whole>(?:19|20)[0-9]{{2}})(?![0-9A-Za-z/.-])"
@@ -54,7 +54,7 @@ _PLAIN = r"|(?P<plain>[0-9]{3,6})(?![0-9A-Za-z/]|[.,][0-9])"
 _NUMBER = re.compile(_IN_PARTS + ")")
 _NUMBER_OR_PLAIN = re.compile(_IN_PARTS + _PLAIN + ")")
 _ORDINAL_BEFORE = re.compile(
-    rf"(?i)(?<![A-Za-z-])(?:the[ \n])?(?:(?:{ORDINAL})[ \n](?:to|and|or|until)[ \n](?:the[ \n])?)?"
+    rf"(?i)(?<![A-Za-z-])(?:the[ \n])?(?:(?:{ORDINAL})[ \n](?:to|and|or|until|till)[ \n](?:the[ \n])?)?"
     rf"(?:{ORDINAL})(?:[ \n]day)?(?:[ \n]of)?[ \n]$"
 )
 _ORDINAL_AFTER = re.compile(rf"(?i)[ \n](?:the[ \n])?((?:{ORDINAL})(?:[ \n]day)?)(?![a-z])")
@@ -228,7 +228,7 @@ def _led(text: str, start: int) -> int:
     return start
 
 
-_RANGE_LED = re.compile(r"(?<![\w/.-])[0-9]{1,2}(?:[/.][0-9]{1,2})? ?(?:-|to|and|&) ?$")
+_RANGE_LED = re.compile(r"(?<![\w/.-])[0-9]{1,2}(?:[/.][0-9]{1,2})? ?(?:-|to|until|till|and|&) ?$")
 
 
 _AFTER_NAME = re.compile(r"[A-Z]?[a-z]+(?:, ?| \()$")  # "Amelia Okafor, 7.2.18"
@@ -361,7 +361,7 @@ def _last_word(written: str) -> str:
 
 _MARK = re.compile(r"[^A-Za-z0-9-]")
 _AFTER_DAY = re.compile(
-    rf"[0-9]{{1,2}}{_TH}(?: ?(?:-|to|and|&) ?[0-9]{{1,2}}{_TH})?(?![0-9]|[/.:][0-9])(?:,?[ \t\n]{{1,3}}(?P<year>{_YEAR}|'[0-9]{{2}})(?![0-9]))?"
+    rf"[0-9]{{1,2}}{_TH}(?: ?(?:-|to|until|till|and|&) ?[0-9]{{1,2}}{_TH})?(?![0-9]|[/.:][0-9])(?:,?[ \t\n]{{1,3}}(?P<year>{_YEAR}|'[0-9]{{2}})(?![0-9]))?"
 )
 
 
@@ -399,7 +399,7 @@ def _year(text: str, match: re.Match[str]) -> Found | None:
 
 
 _MONTHS_LED = re.compile(
-    rf"(?:(?i:early|late|mid|the end of|the beginning of|the start of)[- ])?(?:{_MONTH} ?(?:and|to|or|until|-) ?)?$"
+    rf"(?:(?i:early|late|mid|the end of|the beginning of|the start of)[- ])?(?:{_MONTH} ?(?:and|to|or|until|till|-) ?)?$"
 )
 
 

@@ -13,6 +13,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import NamedTuple
 
+from services.redaction.detectors.structured.dates.whole_dates import match_whole_date
 from services.redaction.detectors.structured.identifiers.shapes import choose_reason
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason
@@ -154,7 +155,8 @@ _COUNTED = re.compile(
     r"|adults|officers?|pages?|times|visits?|old|percent|per)\b"
 )
 _ISO_DAY = re.compile(r"(?:19|20)\d\d-\d\d(?:-\d\d)?")
-_DAY = re.compile(r"(?:0?[1-9]|[12]\d|3[01])([/.-])(?:0?[1-9]|1[0-2])\1(?:19|20)\d\d(?![\w/-])")
+_SORT_CODE = re.compile(r"\d\d[/.-]\d\d[/.-]\d\d")
+_CLAUSE = re.compile(r"\d\.\d\.\d\d")  # the rules for dates leave it, so nothing else would hide it
 _SCORE = re.compile(r"\d{1,2}[/-]\d{1,3}")
 _DIGIT = re.compile(r"[0-9]")
 # What offices, courts and benefits call their forms: "WCA referral, UC50 issued".
@@ -257,8 +259,8 @@ def values_at(text: str, start: int, label: Label) -> Iterator[tuple[Rule, int]]
 
     Capitals and figures in one word are a reference after any label.
     """
-    if text[start - 1 : start] == "\n" and _DAY.match(text, start):
-        return  # the label heads the last column, and the next row begins with its date
+    if _is_date(text, start, label):
+        return
     found = False
     for rule in label.rules:
         match = None if _EMERGENCY.match(text, start) else rule.match(text, start)
@@ -270,6 +272,14 @@ def values_at(text: str, start: int, label: Label) -> Iterator[tuple[Rule, int]]
     code = None if found else _ANY_CODE.match(text, start, start + AHEAD)
     if code:
         yield label.rules[0], code.end()
+
+
+def _is_date(text: str, start: int, label: Label) -> bool:
+    """Return whether a whole date begins here, which is no reference after any word."""
+    date = match_whole_date(text, start)
+    if _SORT_CODE.fullmatch(date):
+        return all(rule.label != "sort code" for rule in label.rules)
+    return bool(date) and not _CLAUSE.fullmatch(date)
 
 
 def is_counted(text: str, end: int) -> bool:

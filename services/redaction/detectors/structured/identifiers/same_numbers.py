@@ -3,8 +3,8 @@
 A number is known by its bare letters and figures, so "730 915" and "730,915" are one. It spreads
 through a file and a case as a name does, among the words of ``ner.spreading.list_names``.
 
-A place that may be a dose, a year, a time or a sum is only listed. An officer is asked about it
-once the identifier is taken out: see ``engine.taken_words``.
+A place that may be a dose, a year, a time or a large sum is only listed. An officer is asked about
+it once the identifier is taken out: see ``engine.taken_words``.
 """
 
 import re
@@ -114,6 +114,8 @@ def find_numbers(text: str, numbers: Collection[str], spans: Sequence[Span]) -> 
     for start, end, number in sorted(places, key=lambda place: (place.start, -place.end)):
         if end <= done:
             continue  # it is a part of the number before it
+        if is_sum(text, start, end):
+            continue
         done = end
         source = sources.get(number)
         confidence = _CONFIDENCE if _is_surely_meant(text, start, end, source) else LISTED
@@ -126,6 +128,16 @@ def find_numbers(text: str, numbers: Collection[str], spans: Sequence[Span]) -> 
         yield made_by(BY_NUMBER)(start, end, *kind, BY_NUMBER, confidence)
 
 
+def is_sum(text: str, start: int, end: int) -> bool:
+    """Return whether figures are money and no identifier. A long one may only be formatted so."""
+    figures = text[start:end].replace(",", "")
+    return figures.isdigit() and len(figures) <= _YEAR and _follows_currency(text, start)
+
+
+def _follows_currency(text: str, start: int) -> bool:
+    return _CURRENCY.search(text, max(0, start - len("GBP ")), start) is not None
+
+
 def reads_as_quantity(text: str, start: int, end: int) -> bool:
     """Return whether figures that equal an identifier may be a sum or a measure where they stand.
 
@@ -134,7 +146,7 @@ def reads_as_quantity(text: str, start: int, end: int) -> bool:
     figures = text[start:end].replace(",", "")
     if not figures.isdigit() or len(figures) >= _VERY_LONG:
         return False
-    if _CURRENCY.search(text, max(0, start - len("GBP ")), start):
+    if _follows_currency(text, start):
         return True
     has_unit = _UNIT.match(text, end) is not None
     is_round = figures.endswith("00")

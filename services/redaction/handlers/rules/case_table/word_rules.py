@@ -28,7 +28,7 @@ from services.redaction.domain.marks.term_records import TermConfirmation, TermD
 from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register.linked import LinkedRegister
-from services.redaction.domain.spans import BY_EVERYDAY, BY_TAKEN
+from services.redaction.domain.spans import BY_EVERYDAY, BY_TAKEN, Category
 from services.redaction.engine.case_table.taken_words import TOKEN, Taken, TakenWords
 from services.redaction.handlers.documents.labels import REMOVED, open_successors
 from services.redaction.handlers.documents.register.stored_register import open_salt
@@ -41,6 +41,7 @@ from shared.ports.records import ChangeToken
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
+from shared.text.date_names import month_number
 from shared.text.folding import fold_letters
 
 _ROWS_WITH_LABELS = frozenset({str(Owner.LABEL), str(Owner.ENTRY)})
@@ -264,8 +265,15 @@ def _identifies_elsewhere(taken: Taken) -> bool:
         return taken.binds_since is not None and not taken.is_everyday
     if category in NAMED:
         return True
+    if category is Category.DATE_OF_BIRTH and _is_day_or_month(taken.words):
+        return False
     is_one_small_word = taken.words.isalpha() and taken.words.islower()
     return not (is_one_small_word and taken.is_everyday)
+
+
+def _is_day_or_month(words: str) -> bool:
+    """Return whether words are only such a part of a date, as a table may give a cell to each."""
+    return (words.isdigit() and len(words) <= len("dd")) or bool(month_number(words))
 
 
 class _Strength(NamedTuple):

@@ -133,9 +133,9 @@ def test_an_age_beside_a_date_is_hidden_and_not_called_a_birth():
 @pytest.mark.parametrize(
     ("line", "wanted"),
     [
-        ("MALE AT ADDRESS - DEAN HARGREAVES 04/02/1991", ["[date of birth: February 1991]"]),
-        ("Also there: Leanne Pickersgill (17.06.93).", ["[date of birth: June 1993]"]),
-        ("Also there: Edna Pickersgill, 14/09/38.", ["[date of birth: September 1938]"]),
+        ("MALE AT ADDRESS - DEAN HARGREAVES 04/02/1991", ["[date]"]),
+        ("Also there: Leanne Pickersgill (17.06.93).", ["[date]"]),
+        ("Also there: Edna Pickersgill, 14/09/38.", ["[date]"]),
         ("Also there: Mia Pickersgill 03/05/2024.", ["[date]"]),
         ("See the report of Dr Patel 02/10/2019.", ["[date]"]),
         ("Convicted on 3 May 1980. Dean Hargreaves 04/02/1991 was there.", ["[date]"]),
@@ -147,7 +147,7 @@ def test_an_age_beside_a_date_is_hidden_and_not_called_a_birth():
     ],
 )
 def test_a_date_after_a_name_is_judged_by_the_other_dates(line, wanted):
-    """Years before them it is a birth, among them it stays, and in between it is unclear."""
+    """Long before them it is hidden, though not called a birth, and among them it stays."""
     assert read_dates_as("REVIEWER", LOG.format(line)) == wanted
 
 

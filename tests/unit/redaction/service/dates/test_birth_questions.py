@@ -133,3 +133,14 @@ def test_a_correction_keeps_an_answer_only_in_the_same_words():
 def test_no_other_mark_can_be_called_a_birth(bench):
     """A name with that label would be written as a date."""
     assert confirm(bench, "Tilly Doyle")["error"]["code"] == "birth-not-asked"
+
+
+def test_a_date_after_a_name_keeps_the_label_under_which_it_was_taken_out():
+    """Release 0.7.0 called it a birth, and a new label would close the approved copies."""
+    text = "Kyle Brennan 19/06/1984"
+    item = SimpleNamespace(id="item-1", document="doc-1", case=CASE)
+    span = Span(13, 23, Category.DATE_OF_BIRTH, birth_dates.BIRTH, Reason.DIRECT_ID, "dates", 0.85)
+    [stored] = proposed(item, text, [span], b"salt")
+    fresh = proposed(item, text, [span._replace(label=birth_dates.AFTER_A_NAME)], b"salt")
+    stored = replace(stored, state=ProposalState.ACCEPTED)
+    assert carry_forward(fresh, [stored]) == [stored]
