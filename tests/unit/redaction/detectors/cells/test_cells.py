@@ -198,9 +198,9 @@ def test_a_table_of_one_column_has_its_heading():
 
 
 def test_the_day_of_a_birth_in_a_column_of_its_own_goes():
-    """Month and year are the reviewer's."""
+    """So does its month, which a relative must not read. A year by itself stays."""
     got = shown(["Birth day", "Birth month", "Birth year"], ["9", "3", "2016"])
-    assert got[1] == ["[date of birth]", "3", "2016"]
+    assert got[1] == ["[date of birth]", "[date of birth]", "2016"]
 
 
 @pytest.mark.parametrize("heading", ["PARENT_1_NAME", "Name", "Mother", "Seen by"])
