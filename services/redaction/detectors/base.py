@@ -23,6 +23,7 @@ from typing import Any, Protocol, TypeGuard
 from services.redaction.detectors.cells.across_seams import add_across_seams
 from services.redaction.detectors.cells.tabled import tabled
 from services.redaction.detectors.cells.tables import Tables, read_tables
+from services.redaction.detectors.entities.names.leading_letters import drop_leading_letters
 from services.redaction.detectors.entities.names.linked import later
 from services.redaction.detectors.entities.places.named_homes import find_named_homes
 from services.redaction.detectors.entities.proper import ProperNameDetector
@@ -37,6 +38,7 @@ from services.redaction.detectors.ner.joined_names import complete_joined_names
 from services.redaction.detectors.ner.judging import (
     list_likelihoods,
     list_set_aside,
+    set_aside_plain_cells,
     set_aside_rejected,
 )
 from services.redaction.detectors.ner.marks import spare_marks
@@ -152,6 +154,8 @@ def detect(
         spans = spare_codes(text, spans, found, scores, tables)
         spans += list(complete_joined_names(text, spans))
         spans = spare_marks(text, spans, register)  # the model's, before they are sought elsewhere
+        if scores and _asks_judge.get():
+            spans = set_aside_plain_cells(text, spans, found, tables)
         names = list_names(text, spans, scores)
         if mentions := list(find_mentions(text, names, spans, scores)):
             spans = spare_marks(text, [*spans, *mentions], register)
@@ -261,7 +265,7 @@ def _found(text: str, register: Register, detectors: Sequence[Detector]) -> list
     found += stamped("postcode", list(find_named_homes(text, found)))
     found = list(split_nominals(text, found))
     found += stamped("later", later(text, found))
-    return adopt(parted(text, found), text)
+    return adopt(parted(text, list(drop_leading_letters(text, found))), text)
 
 
 @contextmanager

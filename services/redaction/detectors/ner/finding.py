@@ -51,6 +51,7 @@ from shared.text.words import LETTER_WORD
 NAME = "ner-model"
 _POSSIBLE, _CERTAIN = 0.25, 0.9  # of the model's score
 _SHORT = 4  # letters of a name that may well be some abbreviation too
+_INITIALS = 2  # letters that are as likely somebody's as an abbreviation
 _REACH = 80  # characters of a sentence on either side of a word
 _HYPHENED = re.compile(r"[a-z]-[a-z]")
 _KEPT = COUNTRIES | COUNTRY_PHRASES | HOME | PEOPLES
@@ -151,7 +152,7 @@ def _judge_word(text: str, said: Score, scores: Scores) -> Span | None:
         plain = unknown and (text[start:end].istitle() or is_small_among_capitals(text, start, end))
     else:
         return None
-    shouted = text[start:end] in ACRONYMS and len(low) == _SHORT and not is_cued(text, start, end)
+    shouted = text[start:end] in ACRONYMS and len(low) > _INITIALS and not is_cued(text, start, end)
     term = is_term(low) and (acronym or shouted or len(low) > _SHORT or said.person < _CERTAIN)
     span = _make_span(said, kind, min(MOST, max(DROP_BELOW, sure)))
     spared = plain or term or public_ranges(text).holds(start) or is_optional_ending(span, text)

@@ -9,7 +9,8 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 
-from services.redaction.detectors.cells.kinds import names_a_thing
+from services.redaction.detectors.cells.headings import REPLIES, of_people
+from services.redaction.detectors.cells.kinds import Column, names_a_thing
 from services.redaction.detectors.cells.tables import Tables, read_tables
 from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.ner import finding, spreading
@@ -25,6 +26,7 @@ from services.redaction.detectors.ner.words import (
     is_shouted,
 )
 from services.redaction.detectors.scoring.chat_style import unkempt
+from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.text.field_names import words_of
 from services.redaction.domain.detection.overlap import DETAILS, DROP_BELOW, PEOPLE
 from services.redaction.domain.marks.groups import NAMED
@@ -109,6 +111,43 @@ def set_aside_rejected(
             names.update(_list_naming_words(text, span, is_guess=span in guesses))
     rejected = {span for span in rejected if names.isdisjoint(_list_words(text, span))}
     return [as_possible_name(span) if span in rejected else span for span in spans]
+
+
+def set_aside_plain_cells(
+    text: str, spans: Sequence[Span], found: Iterable[Span], tables: Tables
+) -> list[Span]:
+    """Return the spans, each guess at one of a column's everyday words as a possible name.
+
+    "Autumn" above "Spring" is a term, unless something else in the text shows it to be somebody.
+    """
+    proposed = [span for span in spans if span.confidence >= DROP_BELOW]
+    named = Covered(span[:2] for span in proposed if span.category in PEOPLE)
+    columns = [column for column in tables.columns if _lists_everyday_words(column, named)]
+    if not columns:
+        return list(spans)
+
+    cells = {cell for column in columns for cell in column.cells}
+    evidence = [span for span in found if span.rule != _BY_POSITION]
+    shown = Covered(span[:2] for span in evidence if _rests_on_more_than_looks(span))
+    people = {span for span in proposed if span.category in PEOPLE}
+    guesses = {span for span in people if span[:2] in cells and not shown.touches(*span[:2])}
+    guesses -= _select_attached(text, sorted(proposed), guesses)
+    names = {word for span in people - guesses for word in _list_words(text, span)}
+    rejected = {span for span in guesses if names.isdisjoint(_list_words(text, span))}
+    return [as_possible_name(span) if span in rejected else span for span in spans]
+
+
+def _lists_everyday_words(column: Column, named: Covered) -> bool:
+    """Return whether a column asks for nobody, and most of its words are not even guessed at."""
+    title = fold_word(column.title)
+    if column.announced or of_people(column.title) or not ordinary(title) or is_listed_name(title):
+        return False
+    values = {cell: value.lower() for cell, value in column.cells.items()}
+    if not all(ordinary(value) and not is_role(value) for value in values.values()):
+        return False
+    guessed = {value for cell, value in values.items() if named.touches(*cell)}
+    plain = set(values.values()) - guessed - REPLIES
+    return 0 < len(guessed) <= len(plain)
 
 
 def list_set_aside(text: str, spans: Iterable[Span]) -> set[str]:

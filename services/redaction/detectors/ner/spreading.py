@@ -13,6 +13,8 @@ from collections.abc import Collection, Iterable, Iterator
 
 from services.redaction.detectors.entities.names.shape import OPENERS, SHORT
 from services.redaction.detectors.entities.runs import LINKING
+from services.redaction.detectors.model import detector as learned
+from services.redaction.detectors.ner import finding
 from services.redaction.detectors.ner.joined_names import find_disguised_mentions
 from services.redaction.detectors.ner.scores import Scores
 from services.redaction.detectors.ner.words import (
@@ -48,6 +50,7 @@ NAME = "found-elsewhere"
 FIRM = 0.6
 """From this confidence on, a person's name is sought elsewhere."""
 _SURE = 0.7
+_GUESSING = frozenset((finding.NAME, learned.NAME, "placed_names", "recalled"))
 _CONFIDENCE = 0.5  # less than firm, so that no mention vouches for another
 _IN_SENTENCE = 0.05  # of the model's score, for a word that is known to be somebody's name
 _OF_A_SENTENCE = LINKING | OPENERS  # words far more often than the surnames that they are too
@@ -62,6 +65,7 @@ def list_names(text: str, spans: Iterable[Span], scores: Scores | None = None) -
     """The words, folded, of the unregistered people who were firmly found, and the identifiers.
 
     An everyday word is among them if the model believes it, or else its capital and a list do.
+    One that no list has as a name needs more than a guess, because a wrong one would spread.
     """
 
     def is_name(word: re.Match[str], low: str, span: Span) -> bool:
@@ -71,6 +75,8 @@ def list_names(text: str, spans: Iterable[Span], scores: Scores | None = None) -
             return False
         if not is_everyday(low) or (word[0].istitle() and is_listed_name(low)):
             return True
+        if _is_bare_guess(text, word, span) and not is_listed_name(low):
+            return False
         if word.span() == span[:2] and span.confidence >= _SURE:
             return True
         return scores is not None and scores.find_best(*word.span()).person >= FIRM
@@ -82,6 +88,12 @@ def list_names(text: str, spans: Iterable[Span], scores: Scores | None = None) -
     words = ((word, span) for span in firm for word in LETTER_WORD.finditer(text, *span[:2]))
     names = [(low, span) for word, span in words if is_name(word, low := fold_word(word[0]), span)]
     return numbers | {low for low, _ in names} | set(_say_how_written(text, names, people))
+
+
+def _is_bare_guess(text: str, word: re.Match[str], span: Span) -> bool:
+    """Return whether only its look or its place made a word a name, or the middle of one."""
+    is_at_one_end = (word.start() == span.start) != (word.end() == span.end)
+    return span.rule in _GUESSING and not is_at_one_end and not is_cued(text, *span[:2])
 
 
 def _say_how_written(

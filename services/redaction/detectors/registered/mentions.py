@@ -8,6 +8,7 @@ import re
 from operator import itemgetter
 from typing import NamedTuple
 
+from services.redaction.detectors.entities.names.leading_letters import find_name_start
 from services.redaction.detectors.registered.variants import FormKind
 from services.redaction.detectors.scoring.context import VERBS
 from services.redaction.detectors.scoring.names import TITLES
@@ -63,6 +64,7 @@ _LEAD = re.compile(
 )
 _TITLED = re.compile(rf"(?<![a-z])(?:{cues.any_of(cues.PLAIN_TITLES)}|prof)\.?[ \n\t]{{1,2}}\Z")
 _WHOLE = frozenset((FormKind.FULL, FormKind.JOINED))
+_FORENAMES = frozenset((FormKind.GIVEN, FormKind.NICK))
 _CAPITAL = re.compile(r"[A-Z]")
 _SMALL_TITLE = re.compile(rf"{cues.any_of(cues.PLAIN_TITLES)}\.? ([a-z]\.? )?")
 _VERB_AFTER = re.compile(r" ([a-z]+)")
@@ -102,7 +104,11 @@ def merge(text: str, low: str, hits: list[Hit]) -> list[Hit]:
         else:
             merged.append(hit)
     ends = (0, *(hit.end for hit in merged))
-    return [_with_lead(text, low, hit, free) for hit, free in zip(merged, ends, strict=False)]
+    middle_names = {hit.start for hit in hits if hit.kind is FormKind.MIDDLE}
+    return [
+        _with_lead(text, low, hit, free, is_middle_name=hit.start in middle_names)
+        for hit, free in zip(merged, ends, strict=False)
+    ]
 
 
 def _is_verb_after(text: str, last: Hit, hit: Hit) -> bool:
@@ -157,7 +163,7 @@ def _is_next(low: str, between: str, last: Hit, hit: Hit) -> bool:
         return hit.kind in _WHOLE or titled(low, last.start)
     if hit.kind in _WHOLE or low[last.start : last.end] == low[hit.start : hit.end]:
         return True
-    return last.kind in _WHOLE and hit.kind in {FormKind.GIVEN, FormKind.NICK}
+    return last.kind in _WHOLE and hit.kind in _FORENAMES
 
 
 def titled(low: str, start: int) -> bool:
@@ -165,7 +171,7 @@ def titled(low: str, start: int) -> bool:
     return _TITLED.search(low, max(0, start - 7), start) is not None
 
 
-def _with_lead(text: str, low: str, hit: Hit, free: int) -> Hit:  # noqa: PLR0911 - one line a reading
+def _with_lead(text: str, low: str, hit: Hit, free: int, *, is_middle_name: bool) -> Hit:  # noqa: PLR0911 - one line a reading
     """Takes in a title and initials before a personal name; the mention before ends at ``free``."""
     if hit.kind not in PERSONAL or not hit.start:
         return hit
@@ -180,6 +186,9 @@ def _with_lead(text: str, low: str, hit: Hit, free: int) -> Hit:  # noqa: PLR091
     if typed and (typed[1] or hit.kind is FormKind.SURNAME):
         return hit._replace(start=start)  # "tnt: mrs h farah", but "i miss tom"
     start = _past_words(text, start, hit)
+    follows_a_name = free > 0 and text[free:start] == " "
+    if not (follows_a_name or is_middle_name):
+        start = find_name_start(text, start, hit.end, is_first_name=hit.kind in _FORENAMES)
     capital = _CAPITAL.search(text, start, hit.start)
     small = lead.group().strip().rstrip(".") in _SMALL_LEADS or not capital
     led = text[start : hit.start].strip(" .-")

@@ -128,6 +128,7 @@ _UNREAD = re.compile(
     rf"|[A-Z05][A-Za-z0-9|]{{2,8}} {_F}{{1,2}}[a-z0-9]{{0,2}},? ?'?{_F}{{4}}|{_F}{{6,8}})(?![A-Za-z0-9]))"
 )
 _FEWEST = 2  # figures
+_BORN_AGAIN = re.compile(r"\sDOB\Z")
 _WEEKS = re.compile(r"[1-4]\d(?:\+\d)?/40")  # how long somebody was carried: "born 35/40"
 
 
@@ -138,5 +139,7 @@ def unread_births(text: str, low: str) -> Iterator[tuple[int, int]]:
             found = _UNREAD.match(text, at)
             if not found or _WEEKS.fullmatch(found["day"]):
                 continue
+            if _BORN_AGAIN.search(found["day"]):
+                continue  # the letters of the next line's "DOB" pass for figures
             if sum(map(str.isdigit, found["day"])) >= _FEWEST:
                 yield found.span("day")

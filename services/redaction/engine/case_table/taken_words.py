@@ -443,6 +443,7 @@ def _list_matches(text: str, sought: Sequence[Taken]) -> Iterator[_Match]:
                 if not exact.touches(start, end):
                     places.append((start, end))
 
+        places = [place for place in places if not _only_spells_initials(text, *place, taken)]
         for start, end in sorted(places):
             span = taken.like._replace(start=start, end=end)
             may_be_words = taken.is_everyday and not _reads_as_taken(text, span, taken)
@@ -473,6 +474,16 @@ def _match_run(text: str, run: Sequence[re.Match[str]], taken: Taken) -> tuple[i
 
 def _drop_spacing(gaps: Iterable[str]) -> list[str]:
     return [_SPACING.sub("", gap) for gap in gaps]
+
+
+def _only_spells_initials(text: str, start: int, end: int, taken: Taken) -> bool:
+    """Return whether a word only spells initials that were taken out, as "do" spells "DO"."""
+    here = text[start:end]
+    is_short_word = taken.is_everyday and here.isalpha() and len(here) <= _INITIALS
+    if not is_short_word or taken.like.category not in PEOPLE or is_given_name(here.lower()):
+        return False
+    were_initials = all(map(str.isupper, taken.written or {taken.words}))
+    return were_initials and not here.isupper() and not _reads_as_name(text, start, end)
 
 
 def _reads_as_taken(text: str, span: Span, taken: Taken) -> bool:

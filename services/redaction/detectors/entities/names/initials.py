@@ -8,13 +8,22 @@ import re
 from collections.abc import Iterable, Iterator
 
 from services.redaction.detectors.entities.runs import NAME
-from services.redaction.detectors.scoring.context import ACRONYMS, VERBS
+from services.redaction.detectors.scoring.context import (
+    ACRONYMS,
+    BEFORE_PERSON,
+    VERBS,
+    after,
+    before,
+)
+from services.redaction.detectors.scoring.function_names import is_function_word
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.multisearch import occurrences
 from services.redaction.detectors.text.windows import places
 from services.redaction.detectors.word_lists import cues
 from services.redaction.detectors.word_lists.acronyms import ACRONYMS as EVERY_ACRONYM
+from services.redaction.detectors.word_lists.function_words import PREPOSITIONS
 from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
@@ -33,6 +42,7 @@ _DOES = re.compile(
     rf"(?:,? (?:to|will|{'|'.join(sorted(VERBS))}|[a-z]{{3,}}ed)(?![a-z-])"
     r"|:|'s (?=[a-z])|\s*(?:\n|$))"
 )
+_BEFORE_INITIALS = (BEFORE_PERSON | PREPOSITIONS) - {"to"}
 _NAMES = GIVEN_NAMES | WORD_NAMES
 _IN_BRACKETS = re.compile(r" \(([A-Z]{2,3})\)")
 _NAME_BEFORE = re.compile(r"(?<![A-Za-z])[A-Z][A-Za-z'-]+(?: [A-Z][A-Za-z'-]+){1,3}$")
@@ -87,13 +97,23 @@ def initialled(text: str, named: Iterable[Span]) -> Iterator[Span]:
             continue
         is_explained = letters[found]
         is_meant = not _TITLED.match(text, end) if is_explained else _means(text, start, end)
-        if not is_meant:
+        if not is_meant or _is_grammar(text, start, end):
             continue
         if found in _ROLES and _THING.search(text, max(0, start - 5), start):
             # "Gail Porter (GP)" does not make her "the GP".
             yield propose_unclear_initials(start, end)
         else:
             yield propose_initials(start, end)
+
+
+def _is_grammar(text: str, start: int, end: int) -> bool:
+    """Return whether letters are a word of a sentence in capitals: "DO NOT RESUSCITATE"."""
+    gap, following = after(text, end)
+    goes_on = gap == " " and len(following) > 1 and following.isupper()
+    if not goes_on or before(text, start)[0].lower() in _BEFORE_INITIALS:
+        return False
+    low = lowered(text)
+    return is_function_word(low, start, end) and not _DOES.match(low, end)
 
 
 def propose_initials(start: int, end: int) -> Span:

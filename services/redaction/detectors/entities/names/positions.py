@@ -143,6 +143,8 @@ def _parts(row: str) -> tuple[Part, ...]:
     if parts[2:] and _as_given(parts[0].word) < MUCH and parts[1].word.lower() in GIVEN_NAMES:
         del parts[0]  # "Ask Sarah Jones"
     for at, (_, _, word) in enumerate(parts[1:], 1):
+        if word.lower() == "nee":
+            return tuple(parts[:at])  # it announces another name, which ``cued`` finds
         if head(word.lower()) and word.lower() not in WORD_NAMES:
             return ()
         if not _as_surname(word) and not _is_initial(word):

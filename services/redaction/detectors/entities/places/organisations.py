@@ -13,11 +13,13 @@ from services.redaction.detectors.entities.runs import (
     head,
     head_of,
 )
+from services.redaction.detectors.scoring.known_names import is_listed_name
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, listed, ordinary
 from services.redaction.detectors.word_lists import heads
 from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.dictionary import is_regular_verb, load_words
 from services.redaction.detectors.word_lists.function_words import MODALS, OPENERS
 from services.redaction.detectors.word_lists.nations import PEOPLES
 from services.redaction.detectors.word_lists.places import TOWNS
@@ -121,7 +123,7 @@ class BodyRules(Run):
             if kind is None:
                 continue
             start = at
-            while start < stop - 2 and self._leads(start):
+            while start < stop - 2 and (self._leads(start) or self._opens_as_verb(start)):
                 start += 1
             label = _LABELS.get(kind, "Organisation")  # fmt: skip
             end = self.tokens[stop - 1].end
@@ -134,6 +136,17 @@ class BodyRules(Run):
 
     def _leads(self, at: int) -> bool:
         return at == 0 and self.opening and self.tokens[at].low in OPENERS
+
+    def _opens_as_verb(self, at: int) -> bool:
+        """Whether a verb opens the sentence before a proper name: "Represents Netherby Council".
+
+        Before an everyday word it may begin the name, as in "Stepping Stones Nursery".
+        """
+        if at or not self.opening:
+            return False
+        verb, name = self.tokens[0].low, self.tokens[1].low
+        is_proper = name in TOWNS or not (ordinary(name) or name in load_words())
+        return is_proper and is_regular_verb(verb) and not is_listed_name(verb)
 
     def _medical(self, at: int, stop: int) -> tuple[Category, float] | None:
         """A surgery that calls itself a centre: "Ferrier Medical Centre"."""

@@ -6,7 +6,8 @@ from collections.abc import Iterator, Sequence
 from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.chat_style import unkempt
 from services.redaction.detectors.scoring.context import after, used_as_word
-from services.redaction.detectors.scoring.vocabulary import ordinary, surname_word
+from services.redaction.detectors.scoring.known_names import is_no_word
+from services.redaction.detectors.scoring.vocabulary import surname_word
 from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.detectors.word_lists.function_words import WELSH
 from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
@@ -56,7 +57,7 @@ def small_surnames(text: str, spans: Sequence[Span]) -> Iterator[Span]:
 
 def _is_surname(text: str, start: int, more: re.Match[str]) -> bool:
     word = more["word"]
-    unknown = not ordinary(word) and len(word) >= _SHORTEST and word.upper() not in ACRONYMS
+    unknown = is_no_word(word) and len(word) >= _SHORTEST and word.upper() not in ACRONYMS
     if word in WELSH or not (unknown or surname_word(word) or more["name"][1] == "'"):
         return False
     last = _LAST.search(text, start, more.start())

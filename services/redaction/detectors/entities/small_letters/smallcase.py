@@ -6,6 +6,7 @@ from collections.abc import Container, Iterable, Iterator
 
 from services.redaction.detectors.entities.runs import LINKING, NAME
 from services.redaction.detectors.scoring.context import OWNS, VERBS
+from services.redaction.detectors.scoring.known_names import is_no_word
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary, surname_word
 from services.redaction.detectors.text.multisearch import occurrences
 from services.redaction.detectors.text.windows import places
@@ -137,7 +138,7 @@ def small_titles(text: str) -> Iterator[Span]:
     for match in _SMALL_TITLE.finditer(text):
         named = _after_title(match.group().partition(" ")[0], match.group(1))
         if named or not ordinary(match.group(1)):
-            end = match.end(2) if match.group(2) and not ordinary(match.group(2)) else match.end(1)
+            end = match.end(2) if match.group(2) and is_no_word(match.group(2)) else match.end(1)
             yield _person((match.start(), end), 0.75)
 
 
@@ -157,7 +158,7 @@ def _owner(word: str) -> bool:
 
 def _surname(word: str) -> bool:
     """Whether a word typed without a capital ends a name ("eunice bright")."""
-    return not ordinary(word) or (word in WORD_NAMES and word not in _GOES_ON)
+    return is_no_word(word) or (word in WORD_NAMES and word not in _GOES_ON)
 
 
 _BEFORE_HYPHEN = re.compile(r"(?<![\w@./-])[a-z]{3,}$")
@@ -209,7 +210,7 @@ def _whole(text: str, end: int) -> int:
     if letter := _INITIAL.match(text, end):
         return letter.end()
     last = _LAST.match(text, end)
-    return last.end() if last and not ordinary(last.group(1)) else end
+    return last.end() if last and is_no_word(last.group(1)) else end
 
 
 def _apart(text: str, names: Iterable[str]) -> Iterator[tuple[int, int, str]]:

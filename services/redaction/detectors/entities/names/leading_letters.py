@@ -1,0 +1,70 @@
+"""Tells a name's initial from a letter that only stands before it: "hepatitis B. Jo Platt rang".
+
+The rules and the register take any capital before a name. A label over such a letter changes the
+evidence, so both ask here where the name begins.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from services.redaction.detectors.entities.names.shape import LETTERED
+from services.redaction.detectors.scoring import context
+from services.redaction.detectors.scoring.known_names import is_given_name
+from services.redaction.detectors.scoring.names import TITLES
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.function_words import ENGLISH, PREPOSITIONS
+from services.redaction.domain.detection.overlap import DROP_BELOW, PEOPLE, moved
+from services.redaction.domain.spans import Span
+
+_LETTER = re.compile(r"[A-Z](?:\.\s*|\s+)(?=[A-Z])")
+_CROWN = re.compile(r"R [vV]\.? (?=[A-Z])")  # how a prosecution is cited
+_NAME = re.compile(r"(?P<first>[A-Za-z]{2,})[\w'-]*(?P<surname>\s+[\w'-]{2})?")
+_TITLES = TITLES - LETTERED
+_TOLD_APART = LETTERED - ENGLISH
+_SOMEBODY = cues.RELATIONS | heads.WORKERS | heads.ROLE_NOUNS | heads.FIELDS
+_LEADS_A_PERSON = (
+    _SOMEBODY | context.BEFORE_PERSON | context.VERBS | PREPOSITIONS | ENGLISH
+) - context.ARTICLES
+
+
+def find_name_start(text: str, start: int, end: int, *, is_first_name: bool = False) -> int:
+    """Return where a name begins, without a letter at ``start`` that is not its initial.
+
+    ``is_first_name`` says that what follows the letter is one, though no list may have it.
+    """
+    previous, marks = context.before(text, start)
+    low = previous.lower()
+    if low.rstrip(".") in _TITLES and marks.isspace():
+        return start
+    if crown := _CROWN.match(text, start, end):
+        return crown.end()
+    letter = _LETTER.match(text, start, end)
+    if letter is None:
+        return start
+
+    name = _NAME.match(text, letter.end(), end)
+    is_first_name = name is not None and (is_first_name or is_given_name(name["first"].lower()))
+    is_whole_name = is_first_name and name is not None and name["surname"] is not None
+    is_in_sentence = marks == " " and previous.isalpha()
+    if text.endswith("°", 0, start):
+        stays = True
+    elif is_in_sentence and low in _TOLD_APART:
+        stays = is_whole_name or low not in _SOMEBODY  # "her mother B. Okafor"
+    elif is_in_sentence and low in _LEADS_A_PERSON:
+        stays = False
+    else:
+        # Many first names are surnames too, so one alone must seem to begin a sentence.
+        ends_sentence = is_in_sentence and previous.islower() and "." in letter[0]
+        stays = is_whole_name or (is_first_name and ends_sentence)
+    return letter.end() if stays else start
+
+
+def drop_leading_letters(text: str, spans: Sequence[Span]) -> Iterator[Span]:
+    """Yield the spans, each guess at a person without a letter that is not their initial."""
+    name_ends = {s.end for s in spans if s.category in PEOPLE and s.confidence >= DROP_BELOW}
+    for span in spans:
+        is_guess = span.category in PEOPLE and span.detector != "register"
+        if is_guess and not (text.endswith(" ", 0, span.start) and span.start - 1 in name_ends):
+            yield moved(span, find_name_start(text, span.start, span.end), span.end)
+        else:
+            yield span
