@@ -172,6 +172,7 @@ _STYLE = re.compile(
     r"|Bishop|Prophet|Evangelist|Reverend|Imam|Sheikh|Ustadh|Chief|Coach|Teacher|Doctor|Constable|Officer|Detective|District|Deputy|Circuit"
     r"|Staff|Senior|Mother Superior) )+$"
 )
+_SMALL_STYLE = re.compile(r"(?<![A-Za-z'-])(?:pastor|bishop|imam|coach|elder|prophet) $")
 # These are kin as well: a title where a sentence goes on and nobody's sister is meant.
 _ORDER = re.compile(
     r"(?<![A-Za-z'-])(?P<led>[a-z]+,?|[(,;]) (?P<v>(?:Sister|Brother|Father|Mother) )$"
@@ -196,7 +197,7 @@ def _styled(text: str, span: Span) -> Span:
         return moved(span, span.start - len(led.group()), span.end) if led and named else span
     if lead == "Officer" and text[span.start : span.end].split(maxsplit=1)[0].lower() in TITLES:
         return span  # "Education Welfare Officer Ms Dang": the end of her post
-    style = _STYLE.search(ahead) if text[span.start].isupper() else None
+    style = (_STYLE if text[span.start].isupper() else _SMALL_STYLE).search(ahead)
     if style is None and (order := _ORDER.search(ahead)) and order.group("led") not in _WHOSE:
         return moved(span, span.start - len(order.group("v")), span.end)
     return moved(span, span.start - len(style.group()), span.end) if style else span

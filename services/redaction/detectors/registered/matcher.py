@@ -114,7 +114,9 @@ class Roster:
         hits += self._initial_letters(text)
         hits += self._paired(low)
         hits = list(_unsaid(text, hits))
-        merged = (hit for hit in merge(text, low, hits) if hit.confidence > _IF_BESIDE)
+        merged = (
+            hit for hit in merge(text, low, hits, self.initials) if hit.confidence > _IF_BESIDE
+        )
         return [self.beside.taken_in(text, hit) for hit in merged]
 
     def _exact(self, text: str, low: str) -> list[Hit]:

@@ -5,6 +5,7 @@ before a name belong to it.
 """
 
 import re
+from collections.abc import Mapping
 from operator import itemgetter
 from typing import NamedTuple
 
@@ -80,6 +81,7 @@ _WORDS = words(
 )
 _SAID_BEFORE = re.compile(rf"(?i:{'|'.join(sorted(_WORDS, key=len, reverse=True))}) ")
 _ORDER = itemgetter(0, 1, 2)
+_Initials = Mapping[str, frozenset[int]]
 
 
 class Hit(NamedTuple):
@@ -92,8 +94,11 @@ class Hit(NamedTuple):
     confidence: float
 
 
-def merge(text: str, low: str, hits: list[Hit]) -> list[Hit]:
-    """Hits in order, overlaps resolved, touching mentions of one person joined into one."""
+def merge(text: str, low: str, hits: list[Hit], initials: _Initials) -> list[Hit]:
+    """Hits in order, overlaps resolved, touching mentions of one person joined into one.
+
+    ``initials`` says which entries each row of initials may stand for.
+    """
     merged: list[Hit] = []
     for _, _, _, hit in sorted(((h.start, -h.end, h.kind, h) for h in hits), key=_ORDER):
         if merged and _is_verb_after(text, merged[-1], hit):
@@ -104,10 +109,8 @@ def merge(text: str, low: str, hits: list[Hit]) -> list[Hit]:
         else:
             merged.append(hit)
     ends = (0, *(hit.end for hit in merged))
-    middle_names = {hit.start for hit in hits if hit.kind is FormKind.MIDDLE}
     return [
-        _with_lead(text, low, hit, free, is_middle_name=hit.start in middle_names)
-        for hit, free in zip(merged, ends, strict=False)
+        _with_lead(text, low, hit, free, initials) for hit, free in zip(merged, ends, strict=False)
     ]
 
 
@@ -171,7 +174,7 @@ def titled(low: str, start: int) -> bool:
     return _TITLED.search(low, max(0, start - 7), start) is not None
 
 
-def _with_lead(text: str, low: str, hit: Hit, free: int, *, is_middle_name: bool) -> Hit:  # noqa: PLR0911 - one line a reading
+def _with_lead(text: str, low: str, hit: Hit, free: int, initials: _Initials) -> Hit:  # noqa: PLR0911 - one line a reading
     """Takes in a title and initials before a personal name; the mention before ends at ``free``."""
     if hit.kind not in PERSONAL or not hit.start:
         return hit
@@ -187,7 +190,8 @@ def _with_lead(text: str, low: str, hit: Hit, free: int, *, is_middle_name: bool
         return hit._replace(start=start)  # "tnt: mrs h farah", but "i miss tom"
     start = _past_words(text, start, hit)
     follows_a_name = free > 0 and text[free:start] == " "
-    if not (follows_a_name or is_middle_name):
+    letters = "".join(word[0] for word in text[start : hit.end].split()).upper()
+    if not follows_a_name and hit.entries.isdisjoint(initials.get(letters, ())):
         start = find_name_start(text, start, hit.end, is_first_name=hit.kind in _FORENAMES)
     capital = _CAPITAL.search(text, start, hit.start)
     small = lead.group().strip().rstrip(".") in _SMALL_LEADS or not capital

@@ -41,7 +41,7 @@ def check(marked: str) -> None:
         "[tamsin] hid behind the door and [oliver] hid behind her",
         "emailed school nurse [brenda] about it",
         "'A' DOB [2012]\n'C' DOB [2019]",
-        "[Dana Oakes] ([DO]) chaired. DO NOT RESUSCITATE. [DO] TO CHASE.",
+        "[Dana Oakes] ([DO]) chaired. DO NOT RESUSCITATE. [DO] TO PHONE.",
         "The form says [JO PLATT] NÉE [HOLT].",
     ],
 )
