@@ -83,6 +83,9 @@ def _rank(
     words = list(LETTER_WORD.finditer(text, span.start, span.end))
     if _has_cue(text, span) or all(fold_word(word[0]) in named for word in words):
         return span
+    if span.rule == learned.NAME:
+        # A letter does not make a name of the everyday words beside it: "P - Present".
+        words = [word for word in words if len(word[0]) > 1] or words
     plain = all(_is_plain(text, one, scores, defined) for one in words)
     plain = plain or (said.named < DOUBTED and _is_phrase(text, span, words))
     return span._replace(confidence=LISTED) if plain else span

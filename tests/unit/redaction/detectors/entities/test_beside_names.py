@@ -4,8 +4,10 @@ import json
 
 import pytest
 
+from services.redaction.detectors.ner.spreading import list_names
 from services.redaction.domain.detection.overlap import DETAILS
 from services.redaction.domain.register.entries import load_register
+from services.redaction.domain.spans import Category, Reason, made_by
 from tests.builders.detectors.detecting import detection
 
 PEOPLE = {"Child A": "Tamsin Holdcroft", "Father": "John Neil Holdcroft"}
@@ -38,7 +40,6 @@ def check(marked: str) -> None:
         "They spoke of Child B. [Brenda Tattersall] agreed.",
         "R V [HOLDCROFT]",
         "Represents [Tarnby Parish Council] on the panel",
-        "[tamsin] hid behind the door and [oliver] hid behind her",
         "emailed school nurse [brenda] about it",
         "'A' DOB [2012]\n'C' DOB [2019]",
         "[Dana Oakes] ([DO]) chaired. DO NOT RESUSCITATE. [DO] TO PHONE.",
@@ -64,6 +65,35 @@ def test_what_stands_beside_a_name_stays(marked):
 def test_an_initial_goes_with_its_name(marked):
     """Also before a surname that is a first name too, and before a registered middle name."""
     check(marked)
+
+
+def test_a_verb_in_small_letters_is_no_surname(has_model):
+    """Without the name model it may still be a guess of its own."""
+    marked = bracket("tamsin hid behind the door and oliver hid behind her")
+
+    assert marked.startswith("[tamsin] ")
+    assert "[oliver] " in marked
+    assert marked.count(" hid ") == 2 or not has_model
+
+
+def test_a_key_to_a_register_is_nobody(has_model):
+    """The name model says that the word is no name, and a letter beside it changes nothing."""
+    key = "Key to the register\nP \u2013 Present\nA \u2013 Absent"
+
+    assert bracket(key) == key or not has_model
+
+
+@pytest.mark.rules_alone
+@pytest.mark.parametrize(
+    ("word", "rule", "spreads"),
+    [("DOB", "ner-model", False), ("Occupier", "learned", False), ("Occupier", "cued", True),
+     ("Hope", "ner-model", True), ("Vorquell", "ner-model", True)],
+)  # fmt: skip
+def test_a_guess_at_an_everyday_word_does_not_spread(word, rule, spreads):
+    """A cue, a list of names or an unknown word is reason enough to seek it elsewhere."""
+    guess = made_by(rule)(0, len(word), Category.PERSON, "Person", Reason.THIRD_PARTY, rule, 0.85)
+
+    assert (word.lower() in list_names(f"{word} 2013", [guess])) == spreads
 
 
 @pytest.mark.parametrize(
