@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 
 from services.redaction.domain.detection.found_names import BY_CASE, FileFindings
 from services.redaction.domain.detection.overlap import PEOPLE
-from services.redaction.domain.detection.taken_names import keep_names_in_pieces
+from services.redaction.domain.detection.taken_names import keep_longer_marks, keep_names_in_pieces
 from services.redaction.domain.detection.taken_numbers import drop_marks_in_taken_numbers
 from services.redaction.domain.marks.decisions import carry_forward, is_open_day, span_of
 from services.redaction.domain.marks.workbench_records import PageCopy
@@ -351,6 +351,7 @@ def _merged(
     Words that have left the register stay out, under a label of the case's own.
     ``texts`` are those of the files that were searched, by id.
     """
+    fresh = keep_longer_marks(fresh, known)
     known = unregister_unmatched(known, fresh, texts, register)
     fresh = keep_names_in_pieces(drop_marks_in_taken_numbers(fresh, known), known)
     merged = {p.id: p for p in carry_forward(fresh, known)}
