@@ -7,8 +7,13 @@ word is hidden either way, and a longer mark would close every approved copy tha
 from collections.abc import Sequence
 
 from services.redaction.domain.detection.overlap import PEOPLE
-from services.redaction.domain.marks.groups import NAMED
 from services.redaction.domain.records import Proposal, ProposalState
+from services.redaction.domain.spans import Category
+
+_NAMES = PEOPLE | {
+    Category.ORGANISATION, Category.SCHOOL, Category.HEALTH_PROVIDER, Category.PLACEMENT,
+    Category.ADDRESS,
+}  # fmt: skip
 
 
 def keep_names_in_pieces(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> list[Proposal]:
@@ -39,7 +44,7 @@ def keep_longer_marks(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> l
     taken = {
         (mark.item, edge): mark
         for mark in known
-        if mark.category in NAMED and mark.state is ProposalState.ACCEPTED
+        if mark.category in _NAMES and mark.state is ProposalState.ACCEPTED
         for edge in (mark.start, mark.end)
     }
 
