@@ -172,9 +172,7 @@ _STYLE = re.compile(
     r"|Bishop|Prophet|Evangelist|Reverend|Imam|Sheikh|Ustadh|Chief|Coach|Teacher|Doctor|Constable|Officer|Detective|District|Deputy|Circuit"
     r"|Staff|Senior|Mother Superior) )+$"
 )
-_SMALL_STYLE = re.compile(
-    r"(?<![A-Za-z'-])(?:pastor|nurse|bishop|imam|coach|elder|prophet|officer) $"
-)
+_SMALL_STYLE = re.compile(r"(?<![A-Za-z'-])(?:pastor|bishop|imam|coach|elder|prophet) $")
 # These are kin as well: a title where a sentence goes on and nobody's sister is meant.
 _ORDER = re.compile(
     r"(?<![A-Za-z'-])(?P<led>[a-z]+,?|[(,;]) (?P<v>(?:Sister|Brother|Father|Mother) )$"
