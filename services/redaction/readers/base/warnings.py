@@ -11,8 +11,8 @@ WARNINGS = MappingProxyType(
         "body-not-read": "The message's text is in a form that cannot be read here. Ask for it as "
         "a PDF.",
         "comments": "The file holds comments; they follow under their own heading.",
-        "conditional-formats": "A sheet colours some cells by rules. Those colours are in no copy, "
-        "and what they hide is not taken out. Compare the text with the original.",
+        "conditional-formats": "A sheet colours some cells by rules. Those colours are in no copy. "
+        "Words that a rule may hide start as taken out.",
         "converted": "LibreOffice converted the file before it was read. Dates and sums that bring "
         "themselves up to date may differ from those that the sender saw.",
         "covered-text": "Some text lies under a box or picture, or in the colour of the paper. It "

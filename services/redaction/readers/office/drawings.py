@@ -168,8 +168,9 @@ def find_shapes(holder: Element, theme: Theme, size: tuple[float, float]) -> Ite
         yield _read_vml(holder, size)
     elif name in {"sp", "wsp", "cxnSp", "pic"} or holder.find(f"{A}blip") is not None:
         yield _read_shape(holder, theme, size)
-    elif name == "contentPart":  # ink
-        yield Shape(holder, "shape", size)
+    elif name == "contentPart":
+        # Pen strokes. Their course is not read, so they count as filling their whole frame.
+        yield Shape(holder, "shape", size, _SOME_COLOUR)
     else:
         for child in holder[:1] if name == "AlternateContent" else holder:
             yield from find_shapes(child, theme, size)
@@ -203,6 +204,8 @@ def _read_vml(element: Element, size: tuple[float, float]) -> Shape:
         return Shape(element, "arrow", size)
     how = find_child(element, f"{VML}fill")
     clear = element.get("filled", how.get("on", "t")).startswith("f") or kind == "line"
+    if element.find("{*}ink") is not None:  # pen strokes, as Office stored them until 2010
+        return Shape(element, "shape", size, _SOME_COLOUR)
     if clear or parse_measure(how.get("opacity"), 1) < _OPAQUE:
         return Shape(element, kind, size)
     fill = parse_colour(element.get("fillcolor", "white").partition(" ")[0])

@@ -2,13 +2,14 @@
 
 import io
 import random
+import re
 import struct
 
 import pytest
 from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.drawing.image import Image as SheetImage
-from openpyxl.formatting.rule import CellIsRule
+from openpyxl.formatting.rule import CellIsRule, FormulaRule
 from openpyxl.styles import Color, Font, PatternFill
 from PIL import Image
 
@@ -368,3 +369,27 @@ def test_every_random_mark_is_accounted_for(read, seed, in_word):
     for cells, (column, kind) in zip(typed[1:], plan, strict=True):
         assert (cells[column] in blacked(reading)) == (kind in {"black", "box"})
     assert ("drawn-shapes" in reading.warnings) == bool(shapes)
+
+
+def test_what_a_conditional_format_hides_is_blacked_out(read):
+    """A comparison is worked out, and any other rule counts as holding."""
+    white, black = Font(color="FFFFFF"), PatternFill(bgColor="FF000000")
+
+    def change(sheet):
+        add = sheet.conditional_formatting.add
+        add("A1:A2", CellIsRule("equal", ['"refuge"'], font=white))
+        add("B1:B2", FormulaRule(["LEN($A1)>0"], fill=black))
+        add("C1:C2", FormulaRule(["ISERROR(C1)"], font=white))
+        add("C1:C2", FormulaRule(["C1=0"], font=white))
+        add("D1:D2", FormulaRule(["TRUE"], font=white, fill=PatternFill(bgColor="C00000")))
+
+    cells = [["Refuge", "one", "stays", "late"], ["Home", "two", "stays", "absent"]]
+    assert blacked(read(made.sheet(cells, change=change)).reading) == ["Refuge", "one", "two"]
+
+
+def test_words_under_a_pen_stroke_are_blacked_out(read):
+    """The lines that are far from it stay."""
+    stroke = re.sub("<s:wsp .*</s:wsp>", "<w:contentPart/>", floating("rect"))
+    body = f"<w:p>{stroke}<w:r><w:t>The lodger rang.</w:t></w:r></w:p>"
+    reading = read(word(body + "<w:p/>" * 3 + line("She was seen.", ""))).reading
+    assert blacked(reading) == ["The lodger rang."]

@@ -39,6 +39,13 @@ class SheetColours:
         ink = self._read_colour(find_child(font, "{*}color"))
         return cell._replace(ink=ink, bold="b" in on, italic="i" in on, underlined="u" in on)
 
+    def read_change(self, style: Element) -> tuple[Colour | None, Colour | None]:
+        """The ink and the ground of a conditional format. Its plain fill is the background."""
+        fill = find_child(style, "{*}fill/{*}patternFill")
+        behind, pattern = (self._read_colour(find_child(fill, f"{{*}}{n}gColor")) for n in "bf")
+        ground = None if fill.get("patternType") == "none" else behind or pattern
+        return self._read_colour(find_child(style, "{*}font/{*}color")), ground
+
     def _read_fill(self, fill: Element) -> Colour:
         if stops := [self._read_colour(one) or WHITE for one in fill.iterfind("*/{*}stop/*")]:
             return min(stops, key=sum)

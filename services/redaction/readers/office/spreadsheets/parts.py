@@ -1,11 +1,14 @@
 """A worksheet's XML a few thousand rows at a time: as one tree it takes ten times its size."""
 
 import re
+from collections import deque
 from collections.abc import Iterable, Iterator
 from functools import reduce
+from xml.etree.ElementTree import Element
 
 from services.redaction.readers.base.package import MAX_XML, Package
 from services.redaction.readers.base.tables import check_size
+from shared.office.xml_tree import parse_xml
 from shared.ports.program import ProgramRefusal
 
 Merges = dict[tuple[int, int], tuple[int, int]]
@@ -14,6 +17,7 @@ _DATA = re.compile(rb"<((?:\w+:)?)sheetData>")
 _ROW_END = re.compile(rb"</(?:\w+:)?row>")
 _VALUE_END = re.compile(rb"[^>]</(?:\w+:)?v>|</(?:\w+:)?is>")
 _MERGED = re.compile(rb"mergeCell ref=.([A-Z]{1,3})(\d{1,7}):([A-Z]{1,3})(\d{1,7})\D")
+_RULE = b"cfRule"
 _LONGEST_MERGE = 64
 _WORTH_COUNTING = 8 << 20
 
@@ -49,6 +53,16 @@ def find_merges(package: Package, part: str) -> Merges:
         check_size(cells=len(found))
         rest = piece[-_LONGEST_MERGE:]
     return found
+
+
+def find_conditional_formats(package: Package, part: str) -> Element:
+    """The part of a sheet with its conditional formats, which it also lists after its rows."""
+    rest = b""
+    for piece in package.pieces(part):
+        if _RULE in rest + piece:
+            return parse_xml(deque(batches(package, part), maxlen=1)[0])
+        rest = piece[-len(_RULE) :]
+    return Element("")
 
 
 def _count_columns(letters: bytes) -> int:

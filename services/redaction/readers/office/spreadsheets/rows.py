@@ -4,12 +4,14 @@ import re
 from collections import deque
 from collections.abc import Callable, Container, Iterator, Sequence
 from dataclasses import dataclass, field
+from functools import cache, partial
 from itertools import islice
 from typing import Any
 from xml.etree.ElementTree import Element
 
 from services.redaction.readers.base.fills import name_fills
 from services.redaction.readers.office.cell_formats.cell_values import CellFormats, strikes
+from services.redaction.readers.office.cell_formats.conditional_formats import Rule, parse_value
 from services.redaction.readers.office.drawings import Box
 from shared.office.colours import WHITE, Colour
 from shared.office.crossed_out import has_struck, note_struck, struck
@@ -112,13 +114,17 @@ def read_rows(
     ticks: deque[Tick] | None = None,
     covers: Sequence[Box] = (),
     styled: Container[int] = (),
+    rules: Sequence[Rule] = (),
 ) -> Iterator[Row]:
     """Rows that hold anything. Raises ProgramRefusal for references that make no sense.
 
     ``ticks`` are in order; those that lie in or above these rows are taken out of it. ``covers``
     are the cells under opaque shapes, and ``styled`` the rows that a table's style may fill.
+    ``rules`` are the sheet's conditional formats.
     """
     hidden_columns = list(_hidden_columns(root))
+    # A sheet may have thousands of rules, and few formats.
+    select_rules = cache(partial(_select_rules, rules))
     data = root.find(f"{SHEET}sheetData")
     for element in () if data is None else data.iter(f"{SHEET}row"):
         row = Row(hidden=element.get("hidden") in _TRUE or element.get("ht") == "0")
@@ -137,6 +143,10 @@ def read_rows(
             if not text:
                 row.lacks_value |= cell.find(f"{SHEET}f") is not None and not _has_value(cell)
                 continue
+            if rules and _is_hidden_by_rule(
+                cell, text, (row.number, place), look, select_rules(look)
+            ):
+                look = look._replace(covered=True)
             text = _tag_cell(text, cell, strings, formats, look)
             if formats.strikes(cell.get("s", "0")) and not has_struck(text):
                 text = struck(text)
@@ -148,6 +158,18 @@ def read_rows(
             _tick(row, ticks, int(number))
         if any(row.cells) or any(row.hidden_cells) or (row.fills and not row.hidden):
             yield row
+
+
+def _select_rules(rules: Sequence[Rule], look: Format) -> list[Rule]:
+    return [rule for rule in rules if rule.number_format or rule.is_unreadable_on(look)]
+
+
+def _is_hidden_by_rule(
+    cell: Element, text: str, place: tuple[int, int], look: Format, rules: Sequence[Rule]
+) -> bool:
+    stored = cell.findtext(f"{SHEET}v") if cell.get("t", "n") == "n" else None
+    value = parse_value(stored, text)
+    return any(rule.may_hide(*place, value, look) for rule in rules)
 
 
 def _tag_cell(

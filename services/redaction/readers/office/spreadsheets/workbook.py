@@ -19,6 +19,7 @@ from services.redaction.readers.base.package import Package
 from services.redaction.readers.base.pictures_inside import hand_out_parts
 from services.redaction.readers.base.tables import Tables, check_size
 from services.redaction.readers.office.cell_formats.cell_values import CellFormats
+from services.redaction.readers.office.cell_formats.conditional_formats import read_rules
 from services.redaction.readers.office.charts import add_chart, add_diagram, chart_texts
 from services.redaction.readers.office.controls.activex import (
     add_unplaced_note,
@@ -32,7 +33,12 @@ from services.redaction.readers.office.slides.presentation import read_paragraph
 from services.redaction.readers.office.spreadsheets.comments import SheetComments
 from services.redaction.readers.office.spreadsheets.drawings import SheetDrawings
 from services.redaction.readers.office.spreadsheets.layout import SheetLayout, read_widths
-from services.redaction.readers.office.spreadsheets.parts import batches, check_sheets, find_merges
+from services.redaction.readers.office.spreadsheets.parts import (
+    batches,
+    check_sheets,
+    find_conditional_formats,
+    find_merges,
+)
 from services.redaction.readers.office.spreadsheets.rows import (
     SHEET,
     Row,
@@ -127,9 +133,8 @@ class _Book:
         properties = self._root.find(f"{SHEET}workbookPr")
         old_dates = properties is not None and properties.get("date1904") in {"1", "true"}
         self._theme = Theme(package, self._main)
-        self._formats = CellFormats(
-            self._shared_part("styles"), date1904=old_dates, theme=self._theme
-        )
+        self._styles = self._shared_part("styles")
+        self._formats = CellFormats(self._styles, date1904=old_dates, theme=self._theme)
         self._strings = SharedStrings(self._shared_part("sharedStrings"))
         self._tables = Tables(assembly, date1904=old_dates)
         self._comments = 0
@@ -195,10 +200,14 @@ class _Book:
         styled = {
             int(row) for one in tables for row in re.findall(r"(\d{1,7}):", one.get("ref", ""))
         }
+        conditional = find_conditional_formats(self._package, part)
+        rules = list(read_rules(conditional, self._styles, self._formats.colours))
         for batch in batches(self._package, part):
             root = parse_xml(batch)
             apart.widths = read_widths(root)
-            yield from read_rows(root, self._strings, self._formats, boxes, drawn.covers, styled)
+            yield from read_rows(
+                root, self._strings, self._formats, boxes, drawn.covers, styled, rules
+            )
             if b"cfRule " in batch:
                 self._assembly.warn("conditional-formats")
             for holder in root.iter(f"{SHEET}headerFooter"):
