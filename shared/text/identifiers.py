@@ -132,7 +132,7 @@ _OCR_POSTCODE = re.compile(
 )
 _DIGITS_AS_CAPITALS = str.maketrans("0158", "OLSB")
 _DIGITS_AS_SMALL_LETTERS = str.maketrans("0158", "olsb")
-_TWO_LETTER_WORDS = frozenset(["on", "at", "in", "of", "to", "by", "no", "is", "or"])
+_TWO_LETTER_WORDS = frozenset(["as", "on", "at", "in", "of", "to", "by", "no", "is", "or"])
 _POSTCODE_AREAS = frozenset(
     """AB AL B BA BB BD BH BL BN BR BS BT CA CB CF CH CM CO CR CT CV CW DA DD DE DG DH DL DN DT DY E EC EH EN EX FK
     FY G GL GU GY HA HD HG HP HR HS HU HX IG IM IP IV JE KA KT KW KY L LA LD LE LL LN LS LU M ME MK ML N NE NG NN NP
@@ -156,8 +156,10 @@ def _may_be_nino(value: str) -> bool:
     )
 
 
-def _starts_with_letter(value: str) -> bool:
-    return value[0].isalpha()
+def _starts_with_surname(value: str) -> bool:
+    """Return whether five signs are a surname, filled up with nines. A scan may misread one."""
+    surname = value[:5].rstrip("9")
+    return value[0].isalpha() and sum(map(str.isdigit, surname)) <= 1 < len(surname)
 
 
 # Forms, genes, blood tests and provisions that are written like a plate.
@@ -280,6 +282,7 @@ def _take_last_letters(value: str) -> str:
 _OF_DAY = r"\d{1,5} of (?:\d{2}[A-Z]{3}\d{2,4}|\d{1,2}(?:st|nd|rd|th)(?! [A-Za-z]{3})|\d{1,2}[/.]\d{1,2}(?:[/.]\d{2,4})?|\d{1,2}(?:st|nd|rd|th)? [A-Za-z][a-z]{2,8}(?: \d{4})?)"
 # A local number has no area code: "555965", "555965 or 555966".
 _TELEPHONE = r"[+(]?\d[\d \-().]{5,16}\d|\d{6}(?:(?: or |/|, )\d{6})*"
+_OF_A_LEARNER = r"\d{5}\n\d{5}|\d[\d ]{4,12}\d"
 _REFERENCE = r"(?:[A-Z]{1,8}[/\- ]?)?[A-Z0-9]*\d[A-Z0-9]*(?:[/\-][A-Z0-9]+){0,4}(?<=[A-Z0-9]{2})"
 
 ACCESS_CODE = Kind(label="password or code", category="device")
@@ -368,11 +371,16 @@ KINDS: tuple[Kind, ...] = (
         cues=(
             Cue(
                 clear_words=("uln",),
-                words=("unique learner", "learner", "candidate", "pupil"),
-                value=r"\d{5}\n\d{5}|\d[\d ]{4,12}\d",
+                words=("unique learner", "learner"),
+                value=_OF_A_LEARNER,
                 confidence=0.98,
             ),
         ),
+    ),
+    Kind(
+        label="pupil number",
+        category="education-number",
+        cues=(Cue(words=("candidate", "pupil"), value=_OF_A_LEARNER, confidence=0.98),),
     ),
     # -- The state
     Kind(
@@ -425,7 +433,7 @@ KINDS: tuple[Kind, ...] = (
         category="state-number",
         register_types=("driving",),
         plug_in_entities=("UK_DRIVING_LICENCE",),
-        shapes=(Shape(r"[Aa9]{5}[ \-]?9{6}[ \-]?[Aa9]{2}[ \-]?[9A][Aa]{2}(?: ?99)?", 0.95, fits=_starts_with_letter, unmistakable=True),),
+        shapes=(Shape(r"[Aa9]{5}[ \-]?9{6}[ \-]?[Aa9]{2}[ \-]?[9A][Aa]{2}(?: ?99)?", 0.95, fits=_starts_with_surname, unmistakable=True),),
         cues=(
             Cue(
                 words=(

@@ -19,6 +19,7 @@ from services.redaction.detectors.cells.boxes import Boxed, _is_reference, boxed
 from services.redaction.detectors.cells.columns import Columns, Row
 from services.redaction.detectors.cells.headings import Heading, Holds
 from services.redaction.detectors.cells.kinds import Column, Kind
+from services.redaction.detectors.cells.named_columns import find_under_heading
 from services.redaction.detectors.cells.pivots import PIVOT_CAPTIONS
 from services.redaction.detectors.cells.rows import TYPED, Range, sheet_names
 from services.redaction.detectors.cells.tables import Tables, read_tables
@@ -225,6 +226,7 @@ class _Table:
         """Note what the kind of a column says about each of its cells."""
         kind = column.judge()
         self._add_secrets(column)
+        self._more += find_under_heading(column)
         for start, end in column.list_identifiers(kind):
             self._add_identifier(start, end, column.announced)
         for place in column.list_codes(kind):

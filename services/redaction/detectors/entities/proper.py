@@ -24,7 +24,7 @@ from services.redaction.detectors.entities.names.lists import listed_people
 from services.redaction.detectors.entities.names.persons import PersonRules
 from services.redaction.detectors.entities.names.positions import placed_names
 from services.redaction.detectors.entities.names.speakers import greeted, speakers
-from services.redaction.detectors.entities.places.organisations import kind_follows
+from services.redaction.detectors.entities.places.organisations import kind_follows, school_classes
 from services.redaction.detectors.entities.places.streets import addresses
 from services.redaction.detectors.entities.places.towns import PlaceRules, area_bodies, hospitals
 from services.redaction.detectors.entities.prefilter import idle, makes_kind, uneventful
@@ -131,6 +131,7 @@ _SECOND_LOOK: dict[str, _Rule] = {
     "small_given": lambda s: s.not_public(small_given(s.text, s.memory.small)),
     "addresses": lambda s: addresses(s.text),
     "hospitals": lambda s: hospitals(s.text),
+    "school_classes": lambda s: school_classes(s.text),
     "area_bodies": lambda s: s.not_public(area_bodies(s.text)),
     "traits": lambda s: traits(s.text),
 }

@@ -2,12 +2,14 @@
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
 import re
+from collections.abc import Iterator
 
 from services.redaction.detectors.entities.prefilter import SOLE_BODIES
 from services.redaction.detectors.entities.runs import (
     ANY_HEAD,
     HEADS_OF,
     LINKING,
+    NAME,
     Run,
     Token,
     head,
@@ -19,13 +21,13 @@ from services.redaction.detectors.word_lists import heads
 from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.detectors.word_lists.care_words import CARE_WORDS
 from services.redaction.detectors.word_lists.function_words import MODALS, OPENERS
-from services.redaction.detectors.word_lists.nations import PEOPLES
+from services.redaction.detectors.word_lists.nations import HOME_PEOPLES, PEOPLES
 from services.redaction.detectors.word_lists.places import TOWNS
 from services.redaction.detectors.word_lists.record_words import RECORD_WORDS
 from services.redaction.detectors.word_lists.things import THINGS
 from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.spans import Category
+from services.redaction.domain.spans import Category, Reason, Span
 
 _BEFORE_VERBS = MODALS | {""}  # with or without "not"
 _LINE = 400  # characters of a line that tell whether it is in capitals
@@ -93,6 +95,14 @@ _OF_A_PAPER = re.compile(r" (?:guidelines|criteria|subtests?|algorithm)(?![a-z])
 _TESTED = re.compile(r"(?:used|using|scored|administered|completed|repeated) the $")
 _CLAUSE = re.compile(r"[.,;)\n]|$")
 
+_CLASS = re.compile(r"(?:class|Class|CLASS)\b")
+_BEFORE_CLASS = re.compile(
+    r"(?P<year>\b(?:Y(?:ear |r ?)?\d|Reception)(?:, | \(| - ))?\b(?P<name>[A-Z][A-Za-z]{2,}) \Z"
+)
+_AFTER_CLASS = re.compile(r": *(?P<name>[A-Z][A-Za-z]{2,})\b")
+_SUBJECTS = PEOPLES | HOME_PEOPLES | heads.COMMON_KINDS
+_LONGEST_CLASS = 40  # characters, with the year before it
+
 _POINTING = frozenset(
     ("adjacent", "nearby", "nearest", "next", "opposite", "other", "previous", "same")
 )
@@ -102,6 +112,31 @@ _POINTING = frozenset(
 def kind_follows(text: str, at: int) -> bool:
     """Whether a word such as "pub" or "school" in small letters follows."""
     return text[at + 1 : at + 3] in _KIND_STARTS and _KIND_AFTER.match(text, at) is not None
+
+
+def school_classes(text: str) -> Iterator[Span]:
+    """Yield each class that has a name of its own: "Kestrel class", but not "Maths class"."""
+    for kind in _CLASS.finditer(text):
+        before = _BEFORE_CLASS.search(text, max(0, kind.start() - _LONGEST_CLASS), kind.start())
+        after = _AFTER_CLASS.match(text, kind.end())
+        if before and (before["year"] or is_name_of_class(before["name"])):
+            yield make_school_class(before.start("name"), kind.end())
+        elif after and is_name_of_class(after["name"]):
+            yield make_school_class(*after.span("name"))
+
+
+def is_name_of_class(word: str) -> bool:
+    """Return whether a word with a capital is what classes are called after, and is no subject."""
+    low = word.lower()
+    if not (word.isalpha() and word[0].isupper()) or low in _SUBJECTS:
+        return False
+    is_namesake = any(form in _NATURE or form in _BORNE for form in (low, low.removesuffix("s")))
+    return is_namesake or (word.istitle() and not ordinary(low))
+
+
+def make_school_class(start: int, end: int) -> Span:
+    """Return the proposal for a class's name at this place."""
+    return Span(start, end, Category.SCHOOL, "School Class", Reason.DIRECT_ID, NAME, 0.7)
 
 
 class BodyRules(Run):

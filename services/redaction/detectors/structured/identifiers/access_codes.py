@@ -9,13 +9,14 @@ from collections.abc import Iterator
 
 from services.redaction.detectors.scoring.context import BEFORE_PERSON, VERBS
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
-from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
 from services.redaction.detectors.structured.identifiers.labelled_values import is_counted
 from services.redaction.detectors.text.windows import automaton
+from services.redaction.detectors.word_lists.cues import RELATIONS
 from services.redaction.detectors.word_lists.function_words import ENGLISH, PREPOSITIONS
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span, made_by
-from shared.text.date_names import SHORT_MONTH
+from shared.text.date_names import SHORT_MONTH, WEEKDAYS
 from shared.text.identifiers import ACCESS_CODE
 from shared.text.numbers import ONES
 from shared.text.sentences import find_sentence
@@ -24,6 +25,7 @@ _CONFIDENCE = 0.96  # It outranks what a general cue such as "code" makes of the
 _UNANNOUNCED = 0.6  # It yields to a rule that can say what else the figures are.
 _LONGEST_VALUE = 40  # characters; a longer cell is prose
 _REACH = 80  # characters of a sentence that are read beside a cue
+_REACH_OF_A_WORD = 240  # A password is not taken by its figures alone, so it may stand far off.
 _LOCK = r"(?:door|gate|alarm|entry|access|security|safe|(?:un)?lock|intercom|building)"
 _CUE = re.compile(
     r"(?i)\b(?:(?P<word>pass ?(?:word|phrase|code)"
@@ -77,6 +79,28 @@ _PURPOSE = re.compile(
     r"(?: (?!(?:who|which|that|and|but|because|he|she|it)\b)[\w'-]+){0,5}?)?"
     rf" ?(?:{_SAYS}|- )[\s:|]*+"
 )
+_IN_BRACKETS = re.compile(r"(?: (?:for|with|to|at|on)(?: [\w'-]+){1,4})? [(\[](?=[^()\[\]]+[)\]])")
+_OPENS_CLAUSE = re.compile(
+    r"(?i)(?:^|[,:] |\b(?:said|that) )(?:the|her|his|their|our|my) (?:[\w']+ )?\Z"
+)
+# The cue is the subject, and its verb comes late: "The password that she gave us was otter".
+_LATE_VERB = re.compile(
+    r"(?i)(?:(?!\b(?:is|was|are|were|ha[sd]|but|because|when|if|so)\b)[^.;\t])*"
+    r"(?<!\bwho)(?<!\bwhich) (?:is|was)(?: now| still)? "
+)
+_SAID_LATER = re.compile(
+    r"(?i)\A as |\b(?:which (?:is|was)|it is|it's)(?: now| still)? "
+    r"|\b(?:changed|reset)(?: (?:by|on|at|from)(?: (?!and\b)[\w/']+){1,6}?)? to "
+)
+_OWN_SENTENCE = re.compile(r"[?\t]")
+_AFTER_ARTICLE = re.compile(r"(?i)\b(?:an?|the) (?:\w+ )?\Z")
+_LATE_COLON = re.compile(r": (?=[a-z\"']|\S*\d)")
+_USED = re.compile(r"(?i)\b(?:us(?:e[sd]?|ing)|g[ai]ve[sn]?|giving|with) the \Z")
+_USED_WORD = re.compile(r" (?P<value>[A-Za-z]+) (?:to|at|when|and)\b")
+_NAMED_FIRST = re.compile(
+    r"(?:^|[,:] |\bsaid (?:that )?|(?=[\"']))(?:[\"'](?P<quoted>[^\"']{2,40})[\"']|(?P<bare>\w+))"
+    r" (?:is|was) (?:the|her|his|their|our|my) (?:new )?\Z"
+)
 _ABOUT_A_SECRET = (
     FUNCTION_WORDS
     | ENGLISH
@@ -85,9 +109,11 @@ _ABOUT_A_SECRET = (
         """set reset known unknown given held kept sent written forgotten lost stolen wrong right
     correct incorrect same different new old weak strong secret safe confidential available
     necessary yes no not none nil tbc n too also now still again today only never always often
-    system scheme policy protection list book nothing"""
+    system scheme policy protection list book nothing above below once twice"""
     )
 )
+_WHO_OR_WHEN = RELATIONS | BEFORE_PERSON | MONTH_NAMES | set(map(str.lower, WEEKDAYS))
+_GIVEN = re.compile(r"[A-Za-z][\w!#$%&*-]+(?: [A-Za-z]+)?(?: \d{1,4})?(?= *(?:[.,;)\]\t\n]|\Z))")
 _INFLECTED = re.compile(r"[a-z]{3,}(?:ed|ing|ly)")
 _PREFIXED_VERB = re.compile(r"(?:over|mis|with)([a-z]+)")
 _DENIED_QUALITY = re.compile(r"(?:in|un)([a-z]+(?:ive|ble|ate|ent))")
@@ -148,7 +174,7 @@ def _find_reach(text: str, cue: re.Match[str]) -> tuple[int, re.Match[str] | Non
     # A field's value may stand in the next cell or on the next line, which is another sentence.
     field = _FIELD_END.match(text, start, start + _REACH)
     last = min(field.end(), len(text) - 1) if field else start - 1
-    _, stop = find_sentence(text, last, last + 1, _REACH)
+    _, stop = find_sentence(text, last, last + 1, _REACH_OF_A_WORD if cue["word"] else _REACH)
     mark = text.find("?", max(start, stop - len('?"')), stop)
     answer = _ANSWER.match(text, mark + 1) if mark >= 0 else None
     if answer is None or answer.end() == len(text):
@@ -183,13 +209,60 @@ def _find_values(text: str, cue: re.Match[str]) -> Iterator[tuple[int, int]]:
             if not cue["pin"] or _is_private_pin(text, cue, figures[0]):
                 yield from _list_alternatives(text, figures)
             break
-    if not takes_words:
-        return
+    if takes_words:
+        yield from _find_words(text, cue, stop, answer, places)
+
+
+def _find_words(
+    text: str, cue: re.Match[str], stop: int, answer: re.Match[str] | None, places: list[int]
+) -> Iterator[tuple[int, int]]:
+    """Yield a secret of everyday words. ``places`` are where the sentence announces a value."""
+    start = cue.end()
     quoted = _QUOTED.search(text, start, stop + len('."'))
     if quoted and quoted.start() in {place - 1 for place in places} and not answer:
         yield quoted.span("value")
     elif cue["word"] and (phrase := _find_phrase(text, start, stop) or _find_reply(text, answer)):
         yield phrase
+    elif cue["word"]:
+        yield from _find_words_apart(text, cue, stop)
+
+
+def _find_words_apart(text: str, cue: re.Match[str], stop: int) -> Iterator[tuple[int, int]]:
+    """Yield a password that stands in brackets, before its cue, or some words after it."""
+    first, _ = find_sentence(text, *cue.span(), _REACH)
+    lead, rest = text[first : cue.start()], text[cue.end() : stop]
+    rest = _OWN_SENTENCE.split(rest, maxsplit=1)[0]
+    openings = [_IN_BRACKETS.match(rest), *_SAID_LATER.finditer(rest)]
+    if _AFTER_ARTICLE.search(lead):  # "Password sent by: email" is a form's field.
+        openings.append(_LATE_COLON.search(rest))
+    if _OPENS_CLAUSE.search(lead):
+        openings.append(_LATE_VERB.match(rest))
+    for opening in filter(None, openings):
+        start = cue.end() + opening.end()
+        if quoted := _QUOTED.match(text, start):
+            yield quoted.span("value")
+        elif (given := _GIVEN.match(text, start)) and _may_be_secret(given[0]):
+            yield given.span()
+
+    used = _USED.search(lead) and _USED_WORD.match(text, cue.end())
+    if used and _may_be_secret(used["value"]):
+        yield used.span("value")
+    named = _NAMED_FIRST.search(lead)
+    if named and (named["quoted"] or _may_be_secret(named["bare"])):
+        start, end = named.span("quoted" if named["quoted"] else "bare")
+        yield first + start, first + end
+
+
+def _may_be_secret(value: str) -> bool:
+    """Return whether no word is one that is said about a password, or of who gave it and when."""
+    if _MADE_UP.fullmatch(value):
+        return True
+    written = value.lower().split()
+    if written[0].endswith("ed") or (written[1:] and _INFLECTED.fullmatch(written[0])):
+        return False
+    return not any(
+        word in _ABOUT_A_SECRET or word in _WHO_OR_WHEN or _is_said_of_it(word) for word in written
+    )
 
 
 def _list_alternatives(text: str, figures: re.Match[str] | None) -> Iterator[tuple[int, int]]:

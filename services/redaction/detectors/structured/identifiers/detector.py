@@ -11,7 +11,7 @@ A shape alone seldom says whose number it is, so its label is then "number" or "
 import re
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from services.redaction.detectors.scoring.case_citations import cited
@@ -55,6 +55,7 @@ _SETS_APART = frozenset(":,;.([+#=|'\"") | {""}
 _FULL = 10  # digits of a telephone number
 _DIALLED = 11  # with fewer, an account's number may begin with a nought too
 _PLAIN_LABELS = ("number", "reference")
+_SAID_BY_ANY_CUE = frozenset((Category.PHONE, Category.STAFF_NUMBER))  # "ring", "Sergeant"
 _HAVE_DAYS = frozenset(
     (Category.POLICE_NUMBER, Category.CASE_NUMBER, Category.COURT_NUMBER, Category.PHONE)
 )
@@ -155,7 +156,7 @@ def _name(text: str, reading: Reading) -> Span:
     has_check_digit = check is not None and check(value)
     if kind.unmistakable and (check is None or has_check_digit):
         return reading.span()
-    label = "reference" if any(map(str.isalpha, value)) else "number"
+    label = _choose_plain_label(value)
     if cue := labelled_values.before(text, start):
         if any(rule.label == kind.label for rule in cue.rules) and kind.label not in _PLAIN_LABELS:
             return reading.span()
@@ -163,11 +164,20 @@ def _name(text: str, reading: Reading) -> Span:
         fitting = [
             rule
             for rule, stop in labelled_values.values_at(text, start, cue)
-            if stop == end and (rule.is_clear or not has_check_digit)
+            if stop == end and (rule.is_clear or not has_check_digit) and _says_kind(rule, cue)
         ]
         if fitting:
             label = max(fitting, key=lambda rule: rule.confidence).label
     return reading.span()._replace(label=label)
+
+
+def _choose_plain_label(value: str) -> str:
+    return "reference" if any(map(str.isalpha, value)) else "number"
+
+
+def _says_kind(rule: labelled_values.Rule, cue: labelled_values.Label) -> bool:
+    """Return whether a cue leaves no doubt: "Driver no. 44712" does, and "unit 44712" does not."""
+    return cue.joined or not rule.is_everyday or rule.category in _SAID_BY_ANY_CUE
 
 
 def _as_thousands(text: str) -> Iterator[Span]:
@@ -210,9 +220,9 @@ def _part_from_dates(text: str, best: dict[tuple[int, int], Reading]) -> Iterato
     """Yield the readings, each ended before a date that a space sets apart from its number."""
     for reading in best.values():
         start, end, kind, _ = reading
-        if kind.category not in _HAVE_DAYS or " " not in text[start:end]:
+        if " " not in text[start:end]:
             yield reading
-        elif day := _DAY_OF_A_LOG.search(text, start, end):
+        elif kind.category in _HAVE_DAYS and (day := _DAY_OF_A_LOG.search(text, start, end)):
             yield reading._replace(end=day.start())
             # The rules for dates miss some of these, such as "12th", which not everybody may read.
             yield Reading(*day.span("day"), _DAY, 0.5)
@@ -264,7 +274,9 @@ def _by_label(text: str, first: int, start: int, whole: int) -> Iterable[Reading
 
 def _labelled(text: str, start: int, at: int, label: labelled_values.Label) -> Iterator[Reading]:
     for rule, stop in labelled_values.values_at(text, at, label):
-        yield Reading(start, stop, rule, rule.confidence)
+        plain = replace(rule, label=_choose_plain_label(text[start:stop]))
+        is_said = _says_kind(rule, label) or text[start - 1 : start] == "\t"  # a form's field
+        yield Reading(start, stop, rule if is_said else plain, rule.confidence)
 
 
 def _by_shape(text: str, start: int, end: int, best: dict[tuple[int, int], Reading]) -> None:

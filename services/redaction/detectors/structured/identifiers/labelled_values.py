@@ -13,6 +13,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import NamedTuple
 
+from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.structured.identifiers.shapes import choose_reason
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason
@@ -39,6 +40,7 @@ class Rule:
     short: bool = False
     may_be_time: bool = False
     is_clear: bool = False
+    is_everyday: bool = False
 
     def match(self, text: str, start: int) -> re.Match[str] | None:
         """The value at ``start``; where a scan misread it, the longer reading."""
@@ -114,7 +116,9 @@ def _rules() -> dict[str, tuple[Rule, ...]]:
                 may_be_time=cue.may_be_time,
             )
             for name in (*cue.clear_words, *cue.words):
-                made.setdefault(name, []).append(replace(rule, is_clear=name in cue.clear_words))
+                is_clear = name in cue.clear_words
+                own = replace(rule, is_clear=is_clear, is_everyday=not is_clear and ordinary(name))
+                made.setdefault(name, []).append(own)
     return {name: tuple(rules) for name, rules in made.items()}
 
 

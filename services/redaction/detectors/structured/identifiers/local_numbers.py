@@ -3,7 +3,8 @@
 import re
 from collections.abc import Iterator
 
-from services.redaction.detectors.structured.identifiers.labelled_values import is_counted
+from services.redaction.detectors.structured.identifiers.labelled_values import before, is_counted
+from services.redaction.domain.spans import Category
 
 # Three pairs that can be a day, a month and a year are a date.
 _IN_PAIRS = r"(?!(?:2\d|3[01]) (?:0[1-9]|1[0-2]))[2-9]\d \d\d \d\d"
@@ -15,7 +16,21 @@ _WHOM = r"(?:[A-Z][\w'.-]*|me|us|him|her|them|back|mum|dad)"
 _TOLD_TO_RING = re.compile(
     rf"{_RING}(?:(?: (?:Mrs?\.|Dr\.|[\w'(),-]+)){{0,6}} (?i:on|at) |(?: {_WHOM}){{0,3}}[,:]? \(?)\Z"
 )
+_CALLED_A_NUMBER = re.compile(r"(?i)\bnumber (?:is|was|as):? \Z")
 _REACH = 70  # characters
+
+
+def is_to_be_rung(text: str, start: int) -> bool:
+    """Return whether the words before some figures say that they are a telephone number."""
+    lead = max(0, start - _REACH)
+    if _CALLED_A_NUMBER.search(text, lead, start):
+        return True
+    cue = before(text, start)
+    if cue and any(rule.category is Category.PHONE and rule.is_clear for rule in cue.rules):
+        return True
+    # "Contact" or "Call" alone may head a row of counts.
+    told = _TOLD_TO_RING.search(text, lead, start)
+    return told is not None and len(told[0].split()) > 1
 
 
 def find_local_numbers(text: str) -> Iterator[tuple[int, int]]:

@@ -2,11 +2,14 @@
 
 The surest readings are taken first, and each is blanked so that no later one runs into it: numbers
 in a usual spacing, then dates and times, then eleven figures in any spacing, and last whatever else
-begins like a number.
+begins like a number. Figures that stand singly may be a row of scores, so they need some other sign
+of being a number.
 """
 
 import re
 from collections.abc import Iterable, Iterator
+
+from services.redaction.detectors.structured.identifiers.local_numbers import is_to_be_rung
 
 _Place = tuple[int, int]
 
@@ -32,6 +35,18 @@ _USUAL = re.compile(rf"(?=[0+(])(?<![\w+])(?<!\d\.)(?=({_PREFIX}(?:{_USUAL_GROUP
 _ANY_SPACING = re.compile(
     rf"(?=[0+(])(?<![\w./+])(?=({_PREFIX}\d(?:(?:\)?[ \-./\n]{{1,2}}(?=\d\d))?\d){{9}})(?!\w))"
 )
+_WIDE_GAP = r"[ \-()]{0,3}"
+_SCATTERED = re.compile(
+    rf"(?=[0+])(?<![\w./+])(?=((?:0|\+ ?4 ?4(?:{_WIDE_GAP}0)?){_WIDE_GAP}[1-9]"
+    rf"(?:(?:{_WIDE_GAP}\d){{9}}|(?:\.?\d){{9}}))(?!\w|[.:/]\d))"
+)
+_AREA_CODE = re.compile(r"\+|0 ?[1-9]\d{3}")  # No count, day or time is written so.
+_MOBILE = re.compile(r"0\D*7")
+_DAYS_OR_HOUR = re.compile(r"07(?:\D+(?:[0-2]?\d|3[01]))+|07[0-5]\d(?:\D+\d{1,4})+")
+_SINGLY = re.compile(r"0\D+[1238](?:\D+\d)+")
+_ABOVE_A_SCALE = re.compile(r"[6-9]")  # Most scores end at five, and few numbers do.
+_FIGURE_BEFORE, _FIGURE_AFTER = re.compile(r"\d[ \-]{1,3}\Z"), re.compile(r"[ \-]{1,3}\d")
+_ROW = re.compile(r"(?<!\d)\d{1,4}(?:[ \t]+\d{1,4}(?!\d)){4}")
 _LOOSE = re.compile(
     rf"(?=[0+(])(?<![\w./+]){_PREFIX}\d{{1,5}}\)?(?:[ \-./\n]{{0,2}}\d{{2,8}}){{1,4}}"
     r"(?:\s?\(?(?:x|ext\.?|extension)\s?\d{2,5}\)?)?(?!\w)"
@@ -64,6 +79,8 @@ def find_telephones(text: str) -> Iterator[_Place]:
     rest = _DATE_OR_TIME.sub(lambda found: "|" * len(found.group()), _blank(text, whole))
     whole += _find_whole(_ANY_SPACING, rest)
     rest = _blank(rest, whole)
+    whole += [place for place in _find_whole(_SCATTERED, rest) if _is_number(rest, *place)]
+    rest = _blank(rest, whole)
     whole = [(start, _find_end(text, rest, start, end)) for start, end in whole]
     yield from whole
     yield from _find_loose(_blank(rest, whole))
@@ -88,6 +105,31 @@ def _find_whole(pattern: re.Pattern[str], text: str) -> list[_Place]:
         (rivals if is_rival else places).append(found.span(1))
     rest = _blank(text, places)
     return places + [(start, end) for start, end in rivals if count_figures(rest[start:end])]
+
+
+def _is_number(text: str, start: int, end: int) -> bool:
+    """Return whether eleven scattered figures are a telephone number, and no scores or days."""
+    value = text[start:end]
+    if _AREA_CODE.match(value) or is_to_be_rung(text, start):
+        return True
+    may_be_mobile = _MOBILE.match(value) and not _DAYS_OR_HOUR.fullmatch(value)
+    may_be_landline = _SINGLY.fullmatch(value) and _ABOVE_A_SCALE.search(value)
+    return bool(may_be_mobile or may_be_landline) and not _is_among_figures(text, start, end)
+
+
+def _is_among_figures(text: str, start: int, end: int) -> bool:
+    """Return whether more figures follow or lead on the line, or stand in a row above or below."""
+    before = text[max(0, start - 2 * _LONGEST_WRITTEN) : start]
+    after = text[end : end + 2 * _LONGEST_WRITTEN]
+    if _FIGURE_BEFORE.search(before) or _FIGURE_AFTER.match(after):
+        return True
+    neighbours = (*before.split("\n")[-2:-1], *after.split("\n")[1:2])
+    # A list of numbers that are all written in this way is no table of scores.
+    return any(_ROW.search(line) and not _has_mobile(line) for line in neighbours)
+
+
+def _has_mobile(line: str) -> bool:
+    return any(_MOBILE.match(found[1]) for found in _SCATTERED.finditer(line))
 
 
 def _find_end(text: str, rest: str, start: int, end: int) -> int:

@@ -107,3 +107,32 @@ def test_every_secret_in_a_sentence_or_an_answer_goes(marked):
 def test_the_whole_cell_under_a_secrets_heading_goes(title, cell):
     """Any part of it may be needed to get in."""
     assert_copy(f"Visit|Risk|{title}\n1|High|<{cell}>\n2|Low|None")
+
+
+@pytest.mark.parametrize(
+    "marked",
+    [
+        "The password (<marmalade>) was given to nan.",
+        "The password for collection (<sunshine>) was agreed.",
+        "The password that mum and the school agreed on Monday for collecting him is <sunshine>.",
+        "Mum set a password with the school office, which is <marmalade>.",
+        "Mum gave the password as <marmalade>.",
+        "He used the password <marmalade> to collect her.",
+        'She said "<otter>" was the safe word.',
+        "A password was set up on the ward: <pineapple>.",
+        "The password was changed by mother on Monday to <pineapple>.",
+        (
+            "We agreed a password for the ward so that father cannot get any information about her "
+            "by telephone or at the desk, and it is <Otter55>."
+        ),
+        "The password (see above) was shared, and the password (unknown) was changed.",
+        "The password that he used was wrong.",
+        "He knew the password and the house was empty.",
+        "He gave the password to a man who was drunk.",
+        "She used the password twice and was let in.",
+        "Password sent by: email",
+    ],
+)
+def test_a_password_goes_wherever_its_sentence_puts_it(marked):
+    """In brackets, before its cue or far after it. What is only said about it stays."""
+    assert_copy(marked)

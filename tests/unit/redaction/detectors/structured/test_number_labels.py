@@ -1,5 +1,7 @@
 """A number's label takes only the number and says only what is known. Secrets go like numbers."""
 
+import re
+
 import pytest
 
 from services.redaction.domain.names.labels import Labeller
@@ -93,7 +95,8 @@ def test_a_date_beside_a_reference_follows_the_recipients_rule(number, day):
     """The reviewer reads it, the public does not, and nobody reads the number."""
     text = f"See {number} {day}."
     figures = number.split()[1]
-    assert write_copy(text) == text.replace(figures, "[crime reference]", 1)
+    assert re.sub(r"\[(crime )?reference]|\[number]", figures, write_copy(text)) == text
+    assert figures not in write_copy(text).partition("]")[0]
     assert day not in write_copy(text, "PUBLIC")
 
 
@@ -167,3 +170,46 @@ def test_a_password_needs_no_verb_at_the_end_of_a_note():
 def test_a_nurses_pin_is_her_registration():
     """It opens nothing."""
     assert write_copy("NMC PIN 04I2217W") == "NMC PIN [professional registration]"
+
+
+@pytest.mark.parametrize(
+    ("text", "copy"),
+    [
+        ("UPN H801200001001 DOB 09/04/2018", "UPN [UPN] DOB [date of birth: April 2018]"),
+        ("UPN H801200001001 09/04/2026", "UPN [UPN] 09/04/2026"),
+        ("Pupil number 4471234", "Pupil number [pupil number]"),
+        ("It was unit 44712.", "It was unit [number]."),
+        ("Unit no. 44712", "Unit no. [hospital number]"),
+        ("It reads MORGA657054SM9IJ.", "It reads [driving licence number]."),
+    ],
+)
+def test_a_kind_is_said_only_where_a_heading_or_a_shape_leaves_no_doubt(text, copy):
+    """A pupil number with the word after it is no driving licence."""
+    assert write_copy(text) == copy
+
+
+def test_a_login_goes_under_its_heading():
+    """Even one that is a word. Whether a login failed is evidence."""
+    rows = ("SRC,WKR_LOGIN,Last login", "portal,oamadi,failed", "portal,kdoyle,failed")
+    copy = write_copy(table(*rows, "manual,swing,failed"))
+    assert [row.split("\t")[1:] for row in copy.splitlines()[1:]] == [["[user name]", "failed"]] * 3
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Student report (Year 4, Kestrel class)",
+        "He moved to Kestrel Class in May.",
+        "Class: Kestrel",
+        table("Year,Class,Attendance", "4,Kestrel,61%", "5,Kestrel,80%"),
+    ],
+)
+def test_the_name_of_a_class_goes(text):
+    """With the year, it points to one school and thirty children."""
+    assert "Kestrel" not in write_copy(text)
+
+
+def test_a_lesson_is_no_name_of_a_class():
+    """Nor is a stage or a kind of drug."""
+    text = "She missed Maths class, an English class and her Reception class. Class A was found."
+    assert write_copy(text) == text

@@ -84,3 +84,27 @@ def test_no_figure_of_a_telephone_number_stays_among_other_figures(seed: int) ->
             text += value + chance.choice("  \t\n")
         hidden = {place for start, end in find_hidden(text) for place in range(start, end)}
         assert figures <= hidden, text
+
+
+@pytest.mark.parametrize(
+    "marked",
+    [
+        "The aunt left her number as <077009 00 2 66> and the uncle as <07700 9 00 277>.",
+        "Nan <0 7 7 0 0 9 0 0 4 1 9>\nAunt <0-7-7-0-0-9-0-0-4-2-0>",
+        "Nan <0 7 7 0 0 9 0 0 4 1 9>\nAunt <0 7 7 0 0 9 0 0 4 2 0>",
+        "She wrote <+44 7 7 0 0 9 0 0 4 1 9>, <07700   900419> and <0 1632 96 02 88>.",
+        "She gave me <0 1 6 3 2 9 6 0 2 8 8> for the aunt.",
+        "Tel: <0 1 2 1 4 2 3 0 1 1 2>",
+        "Scores 0 1 2 1 0 3 2 1 0 1 2",
+        "Day 1 2 3 4 5 6 7 8 9 10 11\nPain 0 7 7 5 4 6 3 2 2 1 0",
+        "Pain 2 0 7 7 5 4 6 3 2 2 1 0 1",
+        "Pain\t0\t7\t7\t5\t4\t6\t3\t2\t2\t1\t0",
+        "Gained 0.7 1.2 1.5 2.2 3.1 4",
+        "Absent on 07 14 21 28 4 11",
+        "Fed 0730 120 3 150",
+        "Minutes 0 15 30 45 60 90",
+    ],
+)
+def test_a_number_in_any_spacing_goes_and_a_row_of_figures_stays(marked: str) -> None:
+    """Scores, weights, days and times have eleven figures too."""
+    test_a_run_of_figures_is_cut_into_its_numbers(marked)
