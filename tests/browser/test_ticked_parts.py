@@ -80,3 +80,13 @@ def test_on_a_phone_the_answers_are_in_sight_and_what_they_cover_is_not_seen(ser
     expect(page.locator("#problem")).to_contain_text("all of this page")
     copy = page.locator(".record-words--copy").last.bounding_box()
     assert copy["y"] + copy["height"] <= page.locator("#side").bounding_box()["y"] + 2
+
+
+def test_the_officer_sees_which_words_the_relative_will_not_read(served):
+    """So she can keep a number that is his own."""
+    path = submitted(served.site, "doc-1", f"He rang the ward from 07700 900871. {VISIT}".encode())
+    page = served.visit(OFFICER, f"{path}/passages?{FOR_HIM}").page
+
+    expect(page.locator("#sheets .record-redacted")).to_have_text(["07700 900871"])
+    expect(page.locator("#redacted")).to_contain_text("Father B will not read 07700 900871.")
+    assert served.faults == []

@@ -32,6 +32,7 @@ from services.redaction.handlers.approving.passages.checking import (
     open_note,
 )
 from services.redaction.handlers.approving.passages.first_choices import add_first_choices
+from services.redaction.handlers.approving.passages.redacted_words import find_redacted
 from services.redaction.handlers.approving.passages.relatives_copies import (
     has_live_copy,
     name_copies_showing,
@@ -397,13 +398,14 @@ def _render(
 def _describe_page(desk: Desk, record: RelativesRecord, current: Position) -> dict[str, Any]:
     pages = record.list_pages()
     page_index = [page[0].page_id for page in pages].index(current.page_id)
+    file = current.file
+    redacted = find_redacted(record, file, identity().actor)
     shown = [
-        record_pages.describe_passage(record, position, record.list_own_hints(position))
+        record_pages.describe_passage(record, position, record.list_own_hints(position), redacted)
         for position in pages[page_index]
     ]
-    file = current.file
     headings = [
-        record_pages.describe_passage(record, Position(file, number))
+        record_pages.describe_passage(record, Position(file, number), redacted=redacted)
         for number in current.passage.headings
         if file.passages[number].kind is PassageKind.HEADING
     ]

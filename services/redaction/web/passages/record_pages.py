@@ -107,6 +107,8 @@ class Piece(NamedTuple):
     """Whether the words are withheld from her, whatever is chosen."""
     is_name: bool = False
     """Whether the words name somebody other than her, her own children and staff."""
+    is_redacted: bool = False
+    """Whether her copy has a label in their place, even if they are shown."""
 
 
 class ShownStop(NamedTuple):
@@ -145,6 +147,9 @@ class ShownPassage:
     secret_boxes: Sequence[Outline] = ()
     cut_boxes: Sequence[Outline] = ()
     """Where on a printed page it has what is left out, if the rest of it is shown."""
+    redacted: Sequence[str] = ()
+    """The words for which her copy has a label, each once."""
+    redacted_boxes: Sequence[Outline] = ()
     secret_links: Sequence[str] = ()
     """For each secret in it, the address of the other places that may give that away."""
 
@@ -157,9 +162,13 @@ class ShownPassage:
 
 
 def describe_passage(
-    record: RelativesRecord, position: Position, hints: Collection[Hint] = ()
+    record: RelativesRecord,
+    position: Position,
+    hints: Collection[Hint] = (),
+    redacted: Covered | None = None,
 ) -> ShownPassage:
-    """Return what a page needs to show a passage."""
+    """Return what a page needs to show a passage. ``redacted`` is what her copy replaces."""
+    redacted = redacted or Covered(())
     file, passage = position.file, position.passage
     reading, within = file.reading, Covered(passage.text_ranges)
     state = _STATES[position.state]
@@ -178,22 +187,28 @@ def describe_passage(
     is_named = before is not None and before.kind is PassageKind.PART_NAME
     other_names = record.find_other_names(file)
     names = _list_within(other_names, position)
-    written_names = [" ".join(reading.text[start:end].split()) for start, end in names]
+    replaced = _list_within(redacted, position)
     return ShownPassage(
         position=position,
         state=state,
         hints=[words for hint, words in HINTS.items() if hint in hints],
-        lines=list(_list_lines(position, other_names)),
+        lines=list(_list_lines(position, other_names, redacted)),
         pictures=pictures,
         diagrams=diagrams,
         outlines=list(list_outlines(reading, passage)),
         part_name=reading.text[slice(*before.text_ranges[0])] if before and is_named else "",
-        names=list(dict.fromkeys(written_names)),
+        names=_quote_once(reading.text, names),
         name_boxes=list_boxes(position, names),
         secret_boxes=list_boxes(position, _list_within(file.withheld, position)),
         cut_boxes=list_boxes(position, _list_cuts(position)),
+        redacted=_quote_once(reading.text, replaced),
+        redacted_boxes=list_boxes(position, replaced),
         secret_links=link_secrets(record, position),
     )
+
+
+def _quote_once(text: str, places: Sequence[Range]) -> list[str]:
+    return list(dict.fromkeys(" ".join(text[start:end].split()) for start, end in places))
 
 
 def link_secrets(record: RelativesRecord, position: Position) -> list[str]:
@@ -266,7 +281,7 @@ def list_picture_files(record: RelativesRecord, position: Position, within: Cove
     return [item for item in items if item.path in paths and item.state == "read"]
 
 
-def _list_lines(position: Position, names: Covered) -> Iterator[Line]:
+def _list_lines(position: Position, names: Covered, redacted: Covered) -> Iterator[Line]:
     file = position.file
     text = file.reading.text
     if position.state is PassageState.PART:
@@ -277,7 +292,7 @@ def _list_lines(position: Position, names: Covered) -> Iterator[Line]:
         cells = []
         for start, end in block.cells or [(block.start, block.end)]:
             edges = {start, end}
-            for marked in (staying, file.withheld, names):
+            for marked in (staying, file.withheld, names, redacted):
                 edges.update(edge for place in marked.list_within(start, end) for edge in place)
             pieces = [
                 Piece(
@@ -285,6 +300,7 @@ def _list_lines(position: Position, names: Covered) -> Iterator[Line]:
                     is_out=not staying.touches(first, last),
                     is_secret=file.withheld.touches(first, last),
                     is_name=names.touches(first, last),
+                    is_redacted=redacted.touches(first, last),
                 )
                 for first, last in pairwise(sorted(edges))
             ]
