@@ -4,6 +4,8 @@ from dataclasses import dataclass
 
 REGISTERED = "register"
 """The category of a value that stands in the case's register; nobody can pass it."""
+LIKE_REGISTERED = "like-register"
+"""Words that may be a value of the register, such as a name that is misspelt."""
 WITHHELD = "withheld"
 """Words that the case withholds from the reader, or took out everywhere; nobody can pass them."""
 LIKE_WITHHELD = "like-withheld"

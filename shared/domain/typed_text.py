@@ -42,7 +42,7 @@ class TypedText:
     title: str = ""
     advice: str = ""
     is_identifier: bool = False
-    """It is meant to be a name or a number, so only a certain match with the case holds it back."""
+    """It is meant to be a name or a number, so only a match with the case holds it back."""
 
 
 NOT_KEPT = TypedText("not-kept", "nobody: it is an id, a code, a credential or a search")

@@ -1,8 +1,8 @@
 """The check of typed text for one audience."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
-from shared.contracts.marks import Mark
+from shared.contracts.marks import LIKE_REGISTERED, Mark
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +33,10 @@ class TextCheck:
     @property
     def found(self) -> list[Mark]:
         """What holds the record back."""
-        return sorted(Mark.parse(one) for one in self.marks if one not in self.passed)
+        passed = set(map(Mark.parse, self.passed))
+        # Words that were allowed as a guess stay allowed when they are called like the register.
+        passed |= {replace(mark, category=LIKE_REGISTERED) for mark in passed}
+        return sorted(mark for mark in map(Mark.parse, self.marks) if mark not in passed)
 
     @property
     def clear(self) -> bool:

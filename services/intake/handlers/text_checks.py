@@ -11,7 +11,7 @@ from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.handlers.national import is_national
 from services.intake.notices import send_notice
 from shared.contracts.envelope import Event
-from shared.contracts.marks import WITHHELD, Mark
+from shared.contracts.marks import LIKE_REGISTERED, LIKE_WITHHELD, WITHHELD, Mark
 from shared.domain.access.policy import Role
 from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict
@@ -155,10 +155,7 @@ def on_checked(event: Event, uow: UnitOfWork, desk: Desk) -> None:
 def _select_marks(check: TextCheck, found: Sequence[str]) -> tuple[str, ...]:
     marks = [Mark.parse(one) for one in found]
     if _is_identifier(check.typed):
-        is_number = check.typed == FAMILY_TELEPHONE.name
-        marks = [
-            one for one in marks if not one.passable or (one.needs_second_reader and is_number)
-        ]
+        marks = [mark for mark in marks if _holds_identifier(mark, check.typed)]
     if check.typed == FOR_PARTNERS.name:
         marks = [one for one in marks if one.category == WITHHELD]
     if check.typed == POOL_NAME.name:
@@ -166,6 +163,14 @@ def _select_marks(check: TextCheck, found: Sequence[str]) -> tuple[str, ...]:
         # reviewers share with somebody in some case.
         marks = [one for one in marks if one.end]
     return tuple(map(str, marks))
+
+
+def _holds_identifier(mark: Mark, typed: str) -> bool:
+    """Whether a mark holds back a text that is meant to be a name or a number."""
+    if mark.category in {LIKE_REGISTERED, LIKE_WITHHELD}:
+        # Nobody could settle a doubt about the pool, since its writer may not learn of the case.
+        return typed not in {POOL_NAME.name, POOL_ENTRY.name}
+    return not mark.passable or (mark.needs_second_reader and typed == FAMILY_TELEPHONE.name)
 
 
 def _tell_writer(check: TextCheck, uow: UnitOfWork) -> None:

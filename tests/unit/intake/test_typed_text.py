@@ -188,3 +188,30 @@ def test_text_stored_in_clear_and_unchecked_is_sealed_and_checked(scene):
     assert NAMED in scene.manager.get(f"/cases/{case}/record").text
     cover = json.dumps(read_cover(scene))
     assert ("Tilly" in cover, "Northshire Board" in cover) == (False, True)
+
+
+def test_a_doubtful_match_holds_a_reference_until_a_manager_allows_it(scene):
+    """It may be the child's name, misspelt."""
+    manager = scene.site.browser(MANAGER, Role.MANAGER)
+    scene.register(LATER | {"names": ["Orrin Quillfeather", "Sparrow"]})
+    scene.site.notify(scene.case, "4471-sparrow")
+    scene.work()
+    [held] = manager.api("GET", f"/cases/{scene.case}/held-texts").json
+    assert (held["kind"], held["passable"]) == ("sin-reference", True)
+    with scene.site.unit() as uow:
+        [check] = uow.find(TextCheck, typed="sin-reference")
+    manager.api("POST", f"/cases/{scene.case}/passed-words", json={"check": check.id})
+    scene.work()
+    assert read_cover(scene)["sin_reference"] == "4471-sparrow"
+
+
+@pytest.mark.parametrize("label", ["Aunt of Quilfeather", "Carer 07700 900419"])
+def test_a_label_that_is_like_a_registered_value_is_refused(scene, label):
+    """Everybody reads a label."""
+    scene.register(LATER | {"phones": ["07700 900419"]})
+    with pytest.raises(Invalid) as refused:
+        scene.register(
+            LATER | {"phones": ["07700 900419"]},
+            {"label": label, "kind": "person", "names": ["Ada Vane"]},
+        )
+    assert refused.value.code == "register-label-names"

@@ -32,6 +32,7 @@ class Finding:
 
     mark: Mark
     setting: bytes
+    is_like_register: bool = False
 
 
 def written(value: Any, way: tuple[str, ...] = ()) -> Iterator[tuple[str, str]]:
@@ -79,7 +80,8 @@ def _labels(text: str, register: Register) -> Iterator[tuple[int, int]]:
 def _finding(field: str, text: str, span: Span) -> Finding:
     registered = span.entry and span.confidence >= _LIKELY
     category = REGISTERED if registered else span.category.value
-    return make_finding(Mark(field, span.start, span.end, category), text, span.label)
+    finding = make_finding(Mark(field, span.start, span.end, category), text, span.label)
+    return replace(finding, is_like_register=bool(span.entry) and not registered)
 
 
 def make_finding(mark: Mark, text: str, label: str = "") -> Finding:

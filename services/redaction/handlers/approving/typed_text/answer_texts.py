@@ -1,8 +1,11 @@
 """Intake asks for an answer or another typed text to be checked for one audience."""
 
+from dataclasses import replace
+
 from services.redaction.domain.spans import Detect
 from services.redaction.handlers.approving.typed_text.text_checker import Prove, open_checker
 from shared.contracts.envelope import Event
+from shared.contracts.marks import LIKE_REGISTERED
 from shared.domain.copies.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, ObjectContext, Vault
@@ -28,7 +31,13 @@ def on_answer_written(
     )
     context = ObjectContext(event.case, body["message"], 1, "answer")
     texts = [(_FIELD, vault.read(body["object"], context, _CHECKER).decode())]
-    marks = checker.list_marks(texts, checker.find_words(texts))
+    found = checker.find_words(texts)
+    # Intake must tell these from mere guesses, which do not hold back a name or a number.
+    doubtful = {finding.mark for finding in found if finding.is_like_register}
+    marks = [
+        replace(mark, category=LIKE_REGISTERED) if mark in doubtful else mark
+        for mark in checker.list_marks(texts, found)
+    ]
     uow.emit(
         "answer.checked",
         case=event.case,

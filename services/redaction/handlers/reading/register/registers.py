@@ -50,6 +50,7 @@ from services.redaction.handlers.reading.register.relatives_labels import (
     list_labels_passed_on,
 )
 from services.redaction.handlers.reading.register.report_names import (
+    check_new_labels,
     check_report_names,
     differs_only_in_report_names,
 )
@@ -394,6 +395,7 @@ def _check_change(
     vault: Vault,
 ) -> Register:
     register = checked_register(untrusted_text, record, before, base_version)
+    check_new_labels(register, before)
     check_report_names(register, before, uow, vault)
     check_counting(record, before, register, uow)
     return register

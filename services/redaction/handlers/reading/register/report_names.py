@@ -1,4 +1,4 @@
-"""Keeps the real names of a case out of the names that its report uses.
+"""Keeps the real names of a case out of its labels, and out of the names that its report uses.
 
 A report name is offered to the public in place of a real one, so it must be nobody's.
 """
@@ -26,6 +26,7 @@ from shared.text.folding import fold_word
 from shared.text.words import WORD
 
 _PUBLIC = Audience(AudienceKind.PUBLIC)
+_FIGURES_OF_A_LABEL = 3
 _KIN = select_kin("label")
 
 
@@ -44,6 +45,26 @@ def check_report_names(register: Register, before: Register, uow: UnitOfWork, va
                 "Change it."
             )
             raise Invalid("register-report-name-real", said, place=place)
+
+
+def check_new_labels(register: Register, before: Register) -> None:
+    """Raise Invalid ``register-label-names`` for a new label with any match with the register.
+
+    That includes a name that is misspelt or shortened, an address and a number.
+    """
+    for number, entry in enumerate(register.entries):
+        if before.entry(entry.label):
+            continue
+        matches = REGISTERED.find(entry.label, register)
+        if any(_is_telling(entry.label[span.start : span.end]) for span in matches):
+            place = f"entries[{number}].label"
+            said = f"The label at {place} is like a name or detail on the register. Change it."
+            raise Invalid("register-label-names", said, place=place)
+
+
+def _is_telling(words: str) -> bool:
+    """Return whether matched words are more than what labels are made of, such as "Child 2"."""
+    return bool(list_naming_words(words)) or sum(map(str.isdigit, words)) > _FIGURES_OF_A_LABEL
 
 
 def list_real_report_names(register: Register, uow: UnitOfWork, vault: Vault) -> set[str]:
