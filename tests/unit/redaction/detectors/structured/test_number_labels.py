@@ -1,7 +1,5 @@
 """A number's label takes only the number and says only what is known. Secrets go like numbers."""
 
-import re
-
 import pytest
 
 from services.redaction.domain.names.labels import Labeller
@@ -81,22 +79,21 @@ def test_a_field_or_a_heading_still_governs_its_value(text, value):
 
 
 @pytest.mark.parametrize(
-    ("number", "day"),
+    ("number", "day", "label"),
     [
-        ("Log 0412 of", "30/08/2025"),
-        ("Log 0412", "30/08/2025"),
-        ("incident 412 of", "8 Jan"),
-        ("log 44 of", "12th"),
-        ("log 1013 of", "01JAN26"),
-        ("CAD 4471", "30AUG25"),
+        ("Log 0412 of", "30/08/2025", "[reference]"),
+        ("Log 0412", "30/08/2025", "[number]"),
+        ("incident 412 of", "8 Jan", "[reference]"),
+        ("log 44 of", "12th", "[reference]"),
+        ("log 1013 of", "01JAN26", "[reference]"),
+        ("CAD 4471", "30AUG25", "[crime reference]"),
     ],
 )
-def test_a_date_beside_a_reference_follows_the_recipients_rule(number, day):
+def test_a_date_beside_a_reference_follows_the_recipients_rule(number, day, label):
     """The reviewer reads it, the public does not, and nobody reads the number."""
     text = f"See {number} {day}."
     figures = number.split()[1]
-    assert re.sub(r"\[(crime )?reference]|\[number]", figures, write_copy(text)) == text
-    assert figures not in write_copy(text).partition("]")[0]
+    assert write_copy(text) == text.replace(figures, label, 1)
     assert day not in write_copy(text, "PUBLIC")
 
 
