@@ -193,8 +193,8 @@ def test_text_stored_in_clear_and_unchecked_is_sealed_and_checked(scene):
 def test_a_doubtful_match_holds_a_reference_until_a_manager_allows_it(scene):
     """It may be the child's name, misspelt."""
     manager = scene.site.browser(MANAGER, Role.MANAGER)
-    scene.register(LATER | {"names": ["Orrin Quillfeather", "Sparrow"]})
-    scene.site.notify(scene.case, "4471-sparrow")
+    scene.register(LATER)
+    scene.site.notify(scene.case, "4471-Orin")
     scene.work()
     [held] = manager.api("GET", f"/cases/{scene.case}/held-texts").json
     assert (held["kind"], held["passable"]) == ("sin-reference", True)
@@ -202,7 +202,7 @@ def test_a_doubtful_match_holds_a_reference_until_a_manager_allows_it(scene):
         [check] = uow.find(TextCheck, typed="sin-reference")
     manager.api("POST", f"/cases/{scene.case}/passed-words", json={"check": check.id})
     scene.work()
-    assert read_cover(scene)["sin_reference"] == "4471-sparrow"
+    assert read_cover(scene)["sin_reference"] == "4471-Orin"
 
 
 @pytest.mark.parametrize("label", ["Aunt of Quilfeather", "Carer 07700 900419"])
