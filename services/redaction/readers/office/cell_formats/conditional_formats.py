@@ -6,7 +6,7 @@ holding: the officer can keep what it takes, and nobody can take back what a cop
 
 import operator
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from xml.etree.ElementTree import Element
@@ -35,7 +35,7 @@ _COMPARISONS = {
 }  # fmt: skip
 _SIGNS = dict(zip(("=", "<>", ">", ">=", "<", "<="), _COMPARISONS, strict=True))
 _TESTS_OF_NO_WORDS = ("ISBLANK", "ISERR", "ISERROR", "ISNA")
-_TEXT_TESTS = {
+_TEXT_TESTS: dict[str, Callable[[str, str], bool]] = {
     "containsText": operator.contains,
     "notContainsText": lambda text, part: part not in text,
     "beginsWith": str.startswith,
@@ -71,7 +71,7 @@ class Rule:
     def _may_hold(self, value: Value) -> bool:
         kind = self.element.get("type", "")
         if test := _TEXT_TESTS.get(kind):
-            return bool(test(str(value).casefold(), self.element.get("text", "").casefold()))
+            return test(str(value).casefold(), self.element.get("text", "").casefold())
         stored = (*self.element.iterfind("{*}formula"), *self.element.iterfind("{*}f"))
         formulas = [formula.text or "" for formula in stored]
         if kind == "cellIs":
