@@ -32,6 +32,7 @@ from services.intake.domain.deadlines.clocks import (
     every_clock,
     is_over,
 )
+from services.intake.domain.deadlines.doubts import Doubt
 from services.intake.domain.deadlines.facts import (
     ELSEWHERE,
     FACTS,
@@ -49,6 +50,7 @@ from services.intake.domain.step_order import check_fact, list_earlier_steps, pl
 from services.intake.domain.text_checks import TextCheck
 from services.intake.handlers.answering import officers_for
 from services.intake.handlers.desk import SERVICE, Desk
+from services.intake.handlers.handed_questions import list_doubts
 from services.intake.handlers.timings import keep_timings, started_clocks
 from services.intake.log_entries import log_made_again
 from shared.domain.calendar import Calendar, in_words, local_date
@@ -256,21 +258,25 @@ def _refresh_open(cause: str, uow: UnitOfWork, desk: Desk) -> None:
 def clocks_of(case: Case, uow: UnitOfWork, desk: Desk) -> tuple[ClockView, ...]:
     """C1, C5 and C10 now."""
     facts = uow.find(ClockFact, case=case.id)
-    return case_clocks(facts, case.rule_set, desk.today(), desk.calendar(uow))
+    doubts = list_doubts([case.id], uow)
+    return case_clocks(facts, case.rule_set, desk.today(), desk.calendar(uow), doubts)
 
 
 def all_clocks_of(case: Case, uow: UnitOfWork, desk: Desk) -> tuple[ClockView, ...]:
     """Every clock that applies to the case now."""
-    facts = load_all_facts(case.id, uow)
-    return tuple(one for one in reckoned(case, facts, desk.calendar(uow), desk) if one.applies)
+    facts, doubts = load_all_facts(case.id, uow), list_doubts([case.id], uow)
+    clocks = reckoned(case, facts, doubts, desk.calendar(uow), desk)
+    return tuple(clock for clock in clocks if clock.applies)
 
 
 def reckoned(
-    case: Case, facts: Sequence[ClockFact], calendar: Calendar, desk: Desk
+    case: Case, facts: Sequence[ClockFact], doubts: Iterable[Doubt], calendar: Calendar, desk: Desk
 ) -> tuple[ClockView, ...]:
     """Every clock of the table now, by the partnership's own days; each breach's and request's."""
     now = desk.clock.now()
-    views = every_clock(facts, case.rule_set, local_date(now), calendar, desk.partnership.practice)
+    views = every_clock(
+        facts, case.rule_set, local_date(now), calendar, desk.partnership.practice, doubts=doubts
+    )
     views += reckon_requests(facts, local_date(now), calendar, desk.uk_wide)
     if any(one.kind is FactKind.BREACH_FOUND for one in facts):
         return (*views, *breach_clocks(Timeline.of(facts), now, calendar))
@@ -340,7 +346,7 @@ def refresh(case: str, cause: str, *, uow: UnitOfWork, desk: Desk) -> int:
     changed = 0
     requests = [_postpone_if_held(one, today, uow) for one in uow.find(AgencyRequest, case=case)]
     facts = _facts(case, requests, uow)
-    views = reckoned(found, facts, calendar, desk)
+    views = reckoned(found, facts, list_doubts([case], uow), calendar, desk)
     times = Timeline.of(facts)
     over, returns = is_over(times), [(one, return_clock(one, today, calendar)) for one in requests]
     started = started_clocks(found, times, views, returns, calendar, desk)

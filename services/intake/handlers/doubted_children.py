@@ -12,6 +12,7 @@ from services.intake.domain.case_records import CaseRecord, Values
 from services.intake.domain.register_people import RegisteredPerson, RegisterNote
 from services.intake.handlers.case_records import values_of
 from services.intake.handlers.desk import Desk, service_actor
+from services.intake.handlers.handed_questions import ANSWER, QUESTION
 from services.intake.handlers.register_people import people_of
 from services.intake.register_labels import labels_of
 from shared.ports.unit_of_work import UnitOfWork
@@ -20,7 +21,6 @@ from shared.text.folding import fold_case
 from shared.text.words import split_words
 
 COPIED_REFERRAL = "duplicate-referral"
-QUESTION, ANSWER = "handed-over", "handed-over-answer"
 
 
 @dataclass(frozen=True, slots=True)

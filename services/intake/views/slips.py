@@ -4,8 +4,9 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from services.intake.domain.case_records import CaseRecord
+from services.intake.handlers.handed_questions import list_open_questions
 from services.intake.people.handlers.role_conflicts import find_role_conflicts
-from services.intake.review.handlers.duplicates.handed_over import HANDED_OVER, list_open_questions
+from services.intake.review.handlers.duplicates.handed_over import HANDED_OVER
 from services.intake.review.handlers.duplicates.reopening import REFERRAL_TAKEN_BACK
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault

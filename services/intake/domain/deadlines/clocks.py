@@ -11,6 +11,7 @@ from enum import StrEnum
 from functools import lru_cache
 
 from services.intake.domain.deadlines import due_dates
+from services.intake.domain.deadlines.doubts import Doubt, from_doubted, without_doubted
 from services.intake.domain.deadlines.due_dates import Due, LocalPractice, RuleSet
 from services.intake.domain.deadlines.facts import (
     BREACH_ENDS,
@@ -474,10 +475,15 @@ STATUTORY = frozenset({*MAIN, *INFORMATION_REQUESTS, ClockCode.C3, ClockCode.C11
 
 
 def case_clocks(
-    facts: Iterable[ClockFact], rules: RuleSet, today: date, calendar: Calendar
+    facts: Iterable[ClockFact],
+    rules: RuleSet,
+    today: date,
+    calendar: Calendar,
+    doubts: Iterable[Doubt] = (),
 ) -> tuple[ClockView, ...]:
     """C1, C5 and C10 of one case as of ``today``."""
-    return tuple(one for one in every_clock(facts, rules, today, calendar) if one.code in MAIN)
+    clocks = every_clock(facts, rules, today, calendar, doubts=doubts)
+    return tuple(clock for clock in clocks if clock.code in MAIN)
 
 
 def every_clock(
@@ -486,21 +492,35 @@ def every_clock(
     today: date,
     calendar: Calendar,
     practice: LocalPractice = _USUAL,
+    *,
+    doubts: Iterable[Doubt] = (),
 ) -> tuple[ClockView, ...]:
     """Every clock of the table, also those that do not apply."""
-    return _every_clock(tuple(facts), rules, today, calendar, practice)
+    return _every_clock(tuple(facts), tuple(doubts), rules, today, calendar, practice)
 
 
 @lru_cache(_KEPT)
 def _every_clock(
     facts: tuple[ClockFact, ...],
+    doubts: tuple[Doubt, ...],
     rules: RuleSet,
     today: date,
     calendar: Calendar,
     practice: LocalPractice,
 ) -> tuple[ClockView, ...]:
-    times = Timeline.of(facts)
-    return tuple(reckon(code, times, rules, today, calendar, practice=practice) for code in RULES)
+    times = from_doubted(facts, doubts)
+    own = without_doubted(facts, doubts) if doubts else times
+    return tuple(
+        reckon(
+            code,
+            own if _F.SIN_SENT in rule.stops else times,
+            rules,
+            today,
+            calendar,
+            practice=practice,
+        )
+        for code, rule in RULES.items()
+    )
 
 
 _ENDED: Mapping[str, str] = {

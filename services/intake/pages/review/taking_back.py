@@ -12,6 +12,7 @@ from services.intake.domain.deadlines.facts import Timeline
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording, add_record, check_open, values_of
 from services.intake.handlers.deadlines import load_all_facts, open_reference, reckoned
+from services.intake.handlers.handed_questions import list_doubts
 from services.intake.pages.review.case_records import sent_as_typed
 from services.intake.review.handlers.taking_back.dependents import list_facts_without
 from services.intake.review.handlers.taking_back.entries import Entry, find_entry, list_entries
@@ -120,10 +121,11 @@ def _has_words(field: Field, answer: str | list[str] | None) -> bool:
 def _list_changes(entry: Entry, at: Recording) -> list[str]:
     """Return each deadline that would read otherwise without the entry, as it would read."""
     case, calendar = at.uow.get(Case, at.case), at.desk.calendar(at.uow)
-    facts = load_all_facts(at.case, at.uow)
-    before = {(one.code, one.about): one for one in reckoned(case, facts, calendar, at.desk)}
+    facts, doubts = load_all_facts(at.case, at.uow), list_doubts([at.case], at.uow)
+    clocks = reckoned(case, facts, doubts, calendar, at.desk)
+    before = {(clock.code, clock.about): clock for clock in clocks}
     changes = []
-    for clock in reckoned(case, list_facts_without(entry, facts), calendar, at.desk):
+    for clock in reckoned(case, list_facts_without(entry, facts), doubts, calendar, at.desk):
         was = before.pop((clock.code, clock.about), None)
         if clock.applies and (was is None or headline(was) != headline(clock)):
             changes.append(describe_deadline(clock))

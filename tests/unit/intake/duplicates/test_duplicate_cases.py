@@ -255,6 +255,35 @@ def test_a_child_and_dates_stay_until_the_other_manager_answers(site, make_datab
     assert [entry.names for entry in register.entries] == [("Tilly Doyle",), ("Sam Reed",)]
 
 
+@pytest.mark.parametrize("belongs", ["yes", "no"])
+@pytest.mark.parametrize("notifies", ["never", "before", "meanwhile"])
+def test_a_doubted_notification_still_starts_the_rapid_review(site, notifies, belongs):
+    """Only the case's own notification meets its duty, and only a "no" gives it more time."""
+    first, second = take_on(site), take_on(site)
+    second.notifies()
+    site.clock.move(days=7)
+    if notifies == "before":
+        first.notifies("SIN-2")
+    close_as_duplicate(second, first)
+    handed = first.clocks()["C5"]
+    site.clock.move(minutes=1)
+    reopen(second)
+    if notifies == "meanwhile":
+        first.notifies("SIN-2")
+
+    assert first.clocks()["C5"] == handed
+    assert (first.clocks()["C1"]["state"] == "stopped") == (notifies != "never")
+    told_before = len(site.events("clock.changed"))
+    question = list_handed_over(first)["Notification sent"]
+    first.sends("handed-over-answer", {"to": question, "belongs": belongs})
+    assert (first.clocks()["C5"].get("due_on") == handed["due_on"]) == (belongs == "yes")
+    if belongs == "yes":
+        changed = {event.body["code"] for event in site.events("clock.changed")[told_before:]}
+        assert changed == ({"C1"} if notifies == "never" else set())
+        first.sends("handed-over-answer", {"to": question, "belongs": "no"})
+        assert first.clocks()["C5"].get("due_on") != handed["due_on"]
+
+
 def test_nothing_is_asked_about_the_cases_own_child_or_after_closing_again(site):
     """Opening the duplicate a second time asks once more."""
     first, twin = take_on(site, child_name="Tilly Doyle"), take_on(site, child_name="Tilly Doyle")

@@ -8,7 +8,8 @@ from services.intake.domain.deadlines.facts import WITH_THE_PANEL, ClockFact, Fa
 from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import Recording, holding
 from services.intake.handlers.deadlines import NewFact, open_reference, record_fact, timeline
-from services.intake.handlers.doubted_children import COPIED_REFERRAL, QUESTION
+from services.intake.handlers.doubted_children import COPIED_REFERRAL
+from services.intake.handlers.handed_questions import QUESTION
 from services.intake.review.handlers.duplicates.referrals import describe_hand_over
 from services.intake.review.handlers.start.notification_pack import answers
 from services.intake.review.handlers.start.referrals import REFERRAL

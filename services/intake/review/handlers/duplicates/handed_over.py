@@ -2,10 +2,9 @@
 
 Neither goes by itself. The child may belong to both cases, and without the register's entry he
 would not be hidden in copies. The date may be the true one, and a later one would give more time.
-Only a notification is set aside until the answer, because it would meet a deadline.
+Until the answer, a notification starts deadlines and meets none.
 """
 
-from collections.abc import Collection
 from dataclasses import replace
 
 from services.intake.domain.case_records import (
@@ -16,6 +15,7 @@ from services.intake.domain.case_records import (
     Values,
     WrongFields,
 )
+from services.intake.domain.deadlines.doubts import from_doubted
 from services.intake.domain.deadlines.facts import FACTS, WITH_THE_PANEL, ClockFact, FactKind
 from services.intake.handlers.case_records import (
     TO,
@@ -27,7 +27,6 @@ from services.intake.handlers.deadlines import (
     REASON,
     NewFact,
     load_facts,
-    make_fact,
     open_reference,
     record_fact,
     refresh,
@@ -35,18 +34,20 @@ from services.intake.handlers.deadlines import (
     timeline,
 )
 from services.intake.handlers.doubted_children import (
-    ANSWER,
-    QUESTION,
     list_handed_children,
     read_handed_child,
+)
+from services.intake.handlers.handed_questions import (
+    ANSWER,
+    QUESTION,
+    list_open_questions,
+    read_doubt,
 )
 from services.intake.review.handlers.duplicates.handed_dates import hand_over_again
 from services.intake.review.handlers.start.case_details import PersonDetails
 from services.intake.review.handlers.start.cases import check_reference_anew
 from shared.domain.access.policy import Action
 from shared.domain.calendar import in_words, local_date
-from shared.domain.errors import Conflict, Invalid
-from shared.ports.unit_of_work import UnitOfWork
 
 
 def _hide_disowned_child(values: Values, at: Recording) -> Values:
@@ -63,8 +64,8 @@ HANDED_OVER = Kind(
     QUESTION,
     "Children and dates from a case that was opened again",
     "A case was closed as a duplicate of this one, and has been opened again. These came from it. "
-    "Each stays on this case until you say whether it belongs here, but a notification counts only "
-    "once you say that it does. So answer today.",
+    "Each stays on this case until you say whether it belongs here. Until then, a notification "
+    "starts the rapid review, but does not meet this case's duty to notify. So answer today.",
     (
         Field("child_name", "Child"),
         Field("child_born_on", "Date of birth", FieldType.DAY),
@@ -94,10 +95,7 @@ def ask_about_date(fact: ClockFact, duplicate: Recording, holder: Recording) -> 
     """Ask the other case's manager about a date that came from the duplicate."""
     words = f"{FACTS[fact.kind]}: {in_words(local_date(fact.happened_at))}"
     _ask({"date": words}, fact.id, duplicate, holder)
-    if fact.kind is FactKind.SIN_SENT and not timeline(holder.case, holder.uow).first(
-        WITH_THE_PANEL
-    ):
-        _take_back(fact, "It came from a case that was opened again.", holder)
+    refresh(holder.case, QUESTION, uow=holder.uow, desk=holder.desk)
 
 
 def _ask(values: Values, subject: str, duplicate: Recording, holder: Recording) -> None:
@@ -107,72 +105,65 @@ def _ask(values: Values, subject: str, duplicate: Recording, holder: Recording) 
     add_record(kind, {**values, "duplicate": duplicate.reference}, holder)
 
 
-def list_open_questions(cases: Collection[str], uow: UnitOfWork) -> list[CaseRecord]:
-    """Return the children and dates on these cases for which no manager has answered."""
-    kinds = (QUESTION, ANSWER)
-    records = uow.find(CaseRecord, case=tuple(cases), record_kind=kinds, holds=True)
-    answered = {record.about for record in records if record.record_kind == ANSWER}
-    questions = [record for record in records if record.record_kind == QUESTION]
-    return [question for question in questions if question.id not in answered]
-
-
 def drop_open_questions(duplicate: Recording, holder: Recording) -> None:
     """Stop asking about what came from a case that is closed as a duplicate of this one again."""
     for question in list_open_questions([holder.case], holder.uow):
         if question.about.startswith(duplicate.case):
             holder.uow.save(replace(question, holds=False))
+    refresh(holder.case, ANSWER, uow=holder.uow, desk=holder.desk)
 
 
 def _find_date(values: Values, at: Recording) -> ClockFact | None:
     """Return the date that an answer is about, or None if it is about a child."""
-    subject = at.uow.get(CaseRecord, values[TO.name]).about.partition(".")[2]
+    subject = read_doubt(at.uow.get(CaseRecord, values[TO.name])).fact
     return next(iter(at.uow.find(ClockFact, case=at.case, id=subject)), None)
-
-
-def _find_standing(fact: ClockFact, at: Recording) -> ClockFact | None:
-    """Return this date if it stands, or its copy if it was set aside and recorded again."""
-    reason = _open_reason(fact, at)
-    for known in load_facts(at.case, at.uow):
-        is_same = (known.kind, known.happened_at) == (fact.kind, fact.happened_at)
-        if is_same and _open_reason(known, at) == reason:
-            return known
-    return None
-
-
-def _open_reason(fact: ClockFact, at: Recording) -> str:
-    return at.desk.open_text(at.case, REASON, fact.sealed_reason) if fact.sealed_reason else ""
-
-
-def _repeat(fact: ClockFact, at: Recording) -> NewFact:
-    reference = open_reference(fact, at.desk).evidence
-    return NewFact(fact.kind, fact.happened_at, _open_reason(fact, at), reference)
 
 
 def _check_answer(values: Values, at: Recording) -> None:
     fact = _find_date(values, at)
-    if fact is None or values["belongs"] != "yes" or _find_standing(fact, at):
-        return
-    if fact.kind is not FactKind.SIN_SENT:
+    if fact and values["belongs"] == "yes" and fact not in load_facts(at.case, at.uow):
         raise WrongFields({"belongs": "This date was taken back. If it is right, record it again"})
-    try:
-        make_fact(at.case, _repeat(fact, at), at.by, at.uow, at.desk)
-    except (Invalid, Conflict) as error:
-        raise WrongFields({"belongs": error.message}) from error
 
 
 def _follow_answer(_record: CaseRecord, values: Values, at: Recording) -> None:
     fact = _find_date(values, at)
     if fact is None:
         return
-    standing = _find_standing(fact, at)
-    if standing and values["belongs"] == "no":
-        _take_back(standing, "It came from a case that was not a duplicate of this one.", at)
-    elif not standing and values["belongs"] == "yes":
-        record_fact(at.case, _repeat(fact, at), by=at.by, uow=at.uow, desk=at.desk)
+    if values["belongs"] == "yes":
+        _keep_earlier_notification(fact, at.uow.get(CaseRecord, values[TO.name]), at)
+        refresh(at.case, ANSWER, uow=at.uow, desk=at.desk)
+        return
+    for known in load_facts(at.case, at.uow):
+        if _is_same_date(known, fact, at):
+            _take_date_back(known, at)
+
+
+def _is_same_date(known: ClockFact, fact: ClockFact, at: Recording) -> bool:
+    """Return whether it is the handed-over date, or the copy that an earlier "yes" made of it."""
+    if (known.kind, known.happened_at) != (fact.kind, fact.happened_at):
+        return False
+    return bool(known.sealed_reason) and _open_reason(known, at) == _open_reason(fact, at)
+
+
+def _open_reason(fact: ClockFact, at: Recording) -> str:
+    return at.desk.open_text(at.case, REASON, fact.sealed_reason)
+
+
+def _keep_earlier_notification(fact: ClockFact, question: CaseRecord, at: Recording) -> None:
+    """Record it again if the case notified meanwhile, which would count as a correction."""
+    times = timeline(at.case, at.uow)
+    if fact in times.holding or times.first((*WITH_THE_PANEL, FactKind.CASE_CLOSED)):
+        return
+    facts = at.uow.find(ClockFact, case=at.case)
+    if fact in from_doubted(facts, [read_doubt(question)]).holding:
+        reason = _open_reason(fact, at)
+        again = NewFact(fact.kind, fact.happened_at, reason, open_reference(fact, at.desk).evidence)
+        record_fact(at.case, again, by=at.by, uow=at.uow, desk=at.desk)
         check_reference_anew(at)
 
 
-def _take_back(fact: ClockFact, reason: str, at: Recording) -> None:
+def _take_date_back(fact: ClockFact, at: Recording) -> None:
+    reason = "It came from a case that was not a duplicate of this one."
     same_kind = [known for known in load_facts(at.case, at.uow) if known.kind is fact.kind]
     take_back_fact(fact, reason, by=at.by, uow=at.uow, desk=at.desk)
     if fact == same_kind[-1]:  # Otherwise a later correction holds, and must not be undone.

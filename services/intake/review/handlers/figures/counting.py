@@ -26,6 +26,7 @@ from services.intake.domain.decision.decisions import Decision, DecisionState
 from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.handlers.deadlines import implied_facts, reckoned, return_clock
 from services.intake.handlers.desk import Desk
+from services.intake.handlers.handed_questions import list_doubts
 from services.intake.handlers.timings import started_clocks
 from services.intake.review.handlers.learning import recommendations_and_themes as learning
 from services.intake.review.handlers.overview.progress import by
@@ -155,10 +156,12 @@ def clocks_by_case(
         recorded = by("case", uow.find(ClockFact, case=ids))
         asked = by("case", uow.find(AgencyRequest, case=ids))
         signed = by("case", uow.find(Decision, case=ids, state=DecisionState.COMPLETE))
+        doubts = by("case", list_doubts(ids, uow))
         for case in some:
             requests = asked.get(case.id, [])
             facts = [*recorded.get(case.id, []), *implied_facts(requests, signed.get(case.id, []))]
-            times, views = Timeline.of(facts), reckoned(case, facts, calendar, desk)
+            times = Timeline.of(facts)
+            views = reckoned(case, facts, doubts.get(case.id, []), calendar, desk)
             returns = [(one, return_clock(one, today, calendar)) for one in requests]
             yield times, list(started_clocks(case, times, views, returns, calendar, desk))
 

@@ -25,6 +25,7 @@ from services.intake.domain.deadlines.clocks import (
     headline,
     is_over,
 )
+from services.intake.domain.deadlines.doubts import Doubt
 from services.intake.domain.deadlines.facts import (
     WITH_THE_PANEL,
     ClockFact,
@@ -58,6 +59,7 @@ from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers.deadlines import implied_facts, reckoned, return_clock
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.documents.naming import names_of
+from services.intake.handlers.handed_questions import list_doubts
 from services.intake.handlers.snapshot_cache import SnapshotCache
 from services.intake.review.handlers.decision.annexes import waiting_for_people
 from services.intake.review.handlers.overview.progress import Progress, by
@@ -253,6 +255,7 @@ class _Gathered:
     today: date
     calendar: Calendar
     facts: Mapping[str, list[ClockFact]]
+    doubts: Mapping[str, list[Doubt]]
     requests: Mapping[str, list[AgencyRequest]]
     names: Mapping[str, str]
     stages: Mapping[tuple[Any, ...], int]
@@ -286,6 +289,7 @@ def _gather(ids: Sequence[str], uow: UnitOfWork, desk: Desk) -> _Gathered:
         today,
         calendar,
         facts=by("case", facts),
+        doubts=by("case", list_doubts(ids, uow)),
         requests=by("case", requests),
         names=desk.staff.agency_names({one.agency for one in requests}, uow),
         stages=_stages(ids, aside, uow),
@@ -405,7 +409,8 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
     gone = case.state is CaseState.DESTROYED
     requests, decisions = gathered.requests.get(case.id, []), gathered.decisions.get(case.id, [])
     facts = [*gathered.facts.get(case.id, []), *implied_facts(requests, decisions)]
-    clocks, times = reckoned(case, facts, gathered.calendar, desk), Timeline.of(facts)
+    doubts = gathered.doubts.get(case.id, [])
+    clocks, times = reckoned(case, facts, doubts, gathered.calendar, desk), Timeline.of(facts)
     asked = [one for one in requests if one.state is not RequestState.CANCELLED]
     over = (
         ("the case is closed" if times.fact(FactKind.CASE_CLOSED) else "the threshold is not met")

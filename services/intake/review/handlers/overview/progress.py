@@ -16,7 +16,8 @@ from services.intake.domain.documents.uploads import Upload, UploadState
 from services.intake.domain.messages import Message, MessageState
 from services.intake.domain.register_people import RegisterNote
 from services.intake.handlers.desk import Desk
-from services.intake.handlers.doubted_children import COPIED_REFERRAL, QUESTION
+from services.intake.handlers.doubted_children import COPIED_REFERRAL
+from services.intake.handlers.handed_questions import QUESTION
 from services.intake.handlers.thresholds import list_thresholds
 from services.intake.people.records import CaseMembership, Person
 from services.intake.review.handlers.holds import MAY_BE_TOLD, NOT_TOLD

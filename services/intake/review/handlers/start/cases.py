@@ -12,6 +12,7 @@ from services.intake.domain.cases import (
     check_sin_reference,
     check_text,
 )
+from services.intake.domain.deadlines.doubts import without_doubted
 from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.deadlines.history import CaseStep, Done, was_done
 from services.intake.domain.step_order import check_order, list_earlier_steps, place_after
@@ -26,6 +27,7 @@ from services.intake.handlers.deadlines import (
     timeline,
 )
 from services.intake.handlers.desk import Desk
+from services.intake.handlers.handed_questions import list_doubts
 from services.intake.handlers.record_dates import place_on_day
 from services.intake.handlers.thresholds import list_thresholds
 from services.intake.notices import send_notice
@@ -133,8 +135,8 @@ def record_notification(
     Invalid ``sin-reference``, Conflict ``pack-received``.
     """
     checked = check_sin_reference(reference)
-    before = timeline(case, uow)
-    if before.fact(FactKind.PANEL_RECEIVED):
+    before = without_doubted(uow.find(ClockFact, case=case), list_doubts([case], uow))
+    if timeline(case, uow).fact(FactKind.PANEL_RECEIVED):
         raise Conflict("pack-received", "The Panel already holds the pack of this case.")
     given = NewFact(FactKind.SIN_SENT, sent_at, reason, evidence=checked)
     fact = record_fact(case, given, by=by, uow=uow, desk=desk)
