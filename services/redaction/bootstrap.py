@@ -11,6 +11,7 @@ from services.redaction.domain.closed_items import RECORDS as CLOSED_ITEMS
 from services.redaction.domain.copies.file_titles import RECORDS as FILE_TITLES
 from services.redaction.domain.marks.decisions import CERTAIN
 from services.redaction.domain.outages import RECORDS as OUTAGES
+from services.redaction.domain.outages import WATCH_SECONDS
 from services.redaction.domain.papers.publications import UNNAMED, Publisher
 from services.redaction.domain.recipients.choices import RECORDS as RECIPIENTS
 from services.redaction.domain.recipients.name_choices import RECORDS as NAME_CHOICES
@@ -50,7 +51,6 @@ from services.redaction.handlers.reading.detection.verifier_readings import Veri
 from services.redaction.handlers.reading.register import registers
 from services.redaction.handlers.reading.safeguards import (
     NONE_REQUIRED,
-    WATCH_SECONDS,
     Safeguards,
     list_outages,
     read_unless_pages_wait,

@@ -9,6 +9,8 @@ CURLY_APOSTROPHES = (
 )
 """What Word and telephones make of the apostrophe in O'Brien."""
 
+WRONG_ADDRESS = "Enter an email address in the correct format, like name@example.com"
+
 _STRAIGHT = str.maketrans(dict.fromkeys(CURLY_APOSTROPHES, "'"))
 _LABEL = r"[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?"
 _ADDRESS = re.compile(rf"[A-Za-z0-9.!#$%&'*+/=?^_`{{|}}~-]{{1,64}}@{_LABEL}(?:\.{_LABEL})*")
@@ -34,4 +36,5 @@ def is_address(untrusted: str) -> bool:
 
 def is_persons_address(untrusted: str) -> bool:
     """Return whether it is an address with a full domain: ``jo@nhs`` is a slip of the hand."""
-    return is_address(untrusted) and "." in untrusted.rpartition("@")[2]
+    _, dot, last_label = untrusted.rpartition("@")[2].rpartition(".")
+    return is_address(untrusted) and bool(dot) and len(last_label) > 1 and not last_label.isdigit()

@@ -12,8 +12,10 @@ from click.testing import CliRunner
 
 from services.cli import cli
 from services.commands.accounts import confirming
+from services.intake.domain.case_records import CaseRecord
 from services.intake.people.handlers import api_tokens
 from services.intake.people.records import Person
+from services.intake.review.handlers.destruction import DESTRUCTION
 from shared.records.restore_holds import RestoreHold
 from tests.builders.backups import Installation
 from tests.builders.intake.people import PASSWORD
@@ -28,7 +30,7 @@ pytestmark = pytest.mark.slow
 
 @dataclass(frozen=True)
 class Backup:
-    """A staffed case, an agency's token, and what the restore of them said."""
+    """A staffed case whose destruction is proposed, an agency's token, and what the restore of them said."""
 
     story: Story
     token: str
@@ -90,6 +92,11 @@ def backup(tmp_path_factory) -> Backup:
             agency = uow.get(Person, officer).agency
             token = api_tokens.issue(agency, "Records", ["request.see"], 30, by=officer, **ports)
             uow.commit()
+        destruction = f"/library/api/v1/cases/{story.first.id}/destruction"
+        holds = [hold["id"] for hold in story.manager.call("GET", f"{destruction}/holds")]
+        story.manager.call(
+            "POST", destruction, json={"reason": "erasure-ordered", "answered": holds}
+        )
         site.deliver_events()
         for browser in story.people.values():
             browser.renew_access()
@@ -145,7 +152,10 @@ def test_staff_reach_a_case_once_its_manager_has_confirmed_them(scene):
     confirm_section(administrator, "/accounts", unticked="auditor@", only_ticked=True)
     officer, approver = scene.sign_in("officer"), scene.sign_in("approver")
     assert list_register_answers(officer, scene.case) == [403, 403]
-    assert "restored from a backup" in officer.read_page("/redaction/")
+    for address in ("/redaction/", "/today"):
+        page = officer.read_page(address).partition("<main")[2]
+        assert "since Lockgate was restored" in page
+        assert "You have no" not in page
     assert scene.is_held("manager-2")
     assert "Deactivated" in administrator.read_page(f"/people/{scene.backup.story.ids['auditor']}")
     confirm_section(manager, scene.case, unticked="redaction officer", only_ticked=True)
@@ -180,7 +190,7 @@ def test_another_manager_confirms_the_staff_after_a_working_day(scene):
 
 
 def test_nothing_is_destroyed_until_the_holds_are_confirmed(scene):
-    """No answer passes this hold, and confirming the staff does not lift it."""
+    """The backup's proposal has ended, and neither an answer nor the staff lift the hold."""
     scene.confirm("manager")
     manager, destruction = scene.sign_in("manager"), f"/library/api/v1{scene.case}/destruction"
 
@@ -192,7 +202,18 @@ def test_nothing_is_destroyed_until_the_holds_are_confirmed(scene):
     confirm_section(manager, scene.case, only_ticked=True)
     assert propose() == "case-held"
     confirm_section(manager, scene.case)
+    with scene.site.parts.people.uow_factory() as uow:
+        assert not uow.count(CaseRecord, record_kind=DESTRUCTION.name, holds=True)
     assert propose() == "proposed"
+
+
+def test_an_unconfirmed_manager_and_the_operator_are_told_what_to_do(scene):
+    """Only whoever restored can confirm her, and a wrong address is named."""
+    assert "Ask whoever restored" in scene.try_sign_in("manager")[1]
+    assert "Ask the partnership" in scene.try_sign_in("officer")[1]
+    done = scene.place.run("confirm-accounts", "manager@example.org", "officer@example.org")
+    assert "Not waiting: officer@example.org" in done.output
+    assert "manager@" not in done.output
 
 
 def test_the_operator_is_asked_at_a_terminal(scene, monkeypatch):

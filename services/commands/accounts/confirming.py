@@ -87,11 +87,13 @@ def confirm_named(settings: Settings, emails: Collection[str]) -> None:
     with _open_accounts(settings) as accounts:
         waiting = {index_form(person.email): person for person in accounts.list_waiting()}
         named = set(map(index_form, emails))
-        if not named <= waiting.keys():
+        if unknown := sorted(named - waiting.keys()):
+            for address in unknown:  # An error holds no address.
+                click.echo(f"Not waiting: {address}", err=True)
             raise Invalid(
                 "account-not-waiting",
-                "One of these addresses is not that of an administrator or manager who waits, so "
-                "nobody was confirmed. Run lockgate confirm-accounts by itself to see who waits.",
+                "Nobody was confirmed, because no administrator or manager waits under an address "
+                "above. Run lockgate confirm-accounts by itself to see who waits.",
             )
         for address in sorted(named):
             accounts.confirm(waiting[address])

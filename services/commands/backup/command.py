@@ -35,6 +35,7 @@ from services.hosting.composition import open_records, system_clock
 from services.hosting.embedded import alone
 from services.hosting.identity import keep_secret, plain_secrets
 from services.hosting.restore_marker import check_ready
+from services.storage.handlers.retention.lifecycle import end_proposals
 from services.storage.maintenance.routines import forget_runs
 from shared.adapters.blobs.folder import FolderBlobs
 from shared.adapters.keys.file import read_passphrase
@@ -131,6 +132,7 @@ def restore(
         def finish() -> None:
             with open_vault(settings) as (vault, _jobs):
                 settle_destructions(vault, evidence or Evidence())
+                vault.turns.write(lambda uow: end_proposals(uow=uow, log=vault.on_log))
             _forget_routines(engines[STORAGE])
             _close_access(settings, engines, manifest)
             keep_folders(settings)

@@ -1,15 +1,19 @@
 """Closes what a restored installation would give back to people who may have lost it since."""
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from datetime import datetime
 
 from sqlalchemy import select
 
+from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.national import PoolReviewer
 from services.intake.domain.publication import Publication
+from services.intake.handlers.documents.wrong_files import list_proposed_deletions
 from services.intake.people.guest import Guest
 from services.intake.people.records import CaseMembership, Person
+from services.intake.review.handlers.destruction import DESTRUCTION, PROPOSED
 from services.notification.domain.records import Delivery, DeliveryState, Pack, PackLink, PackState
 from services.storage.domain.records import Release, ReleaseState
 from shared.adapters.database.engines import reading
@@ -53,6 +57,18 @@ def place_holds(units: Mapping[str, SqlUnits], backup_at: datetime) -> None:
                 if hold.what in kinds:
                     uow.add(hold)
             uow.commit()
+    _end_proposals(units["intake"])
+
+
+def _end_proposals(intake: SqlUnits) -> None:
+    """Nobody is asked to confirm a destruction or deletion that may have been withdrawn since."""
+    with intake() as uow:
+        destructions = uow.find(
+            CaseRecord, record_kind=DESTRUCTION.name, outcome=PROPOSED, holds=True
+        )
+        for proposal in (*destructions, *list_proposed_deletions(uow)):
+            uow.save(replace(proposal, holds=False))
+        uow.commit()
 
 
 def _find_open(units: Mapping[str, SqlUnits]) -> Iterator[_Found]:

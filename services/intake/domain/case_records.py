@@ -12,6 +12,7 @@ from typing import Any
 
 from services.intake.domain.cases import MAX_TEXT
 from shared.domain.calendar import local_date
+from shared.domain.email_addresses import WRONG_ADDRESS, is_persons_address, straighten
 from shared.domain.errors import Invalid
 
 MAX_LINE = 300
@@ -60,6 +61,8 @@ class Field:
     """Whether the day of an instant is enough. It is then kept as the start of that day."""
     is_implied: bool = False
     """Whether a form does not ask it, but sends its only option."""
+    is_email: bool = False
+    """Whether a line must be one person's email address."""
 
     def words(self, value: str) -> str:
         """An option as people read it."""
@@ -128,6 +131,8 @@ def typed_text(fields: Sequence[Field], values: Values) -> str:
 def _checked(field: Field, given: Any, now: datetime) -> str | list[str]:
     many = field.type is FieldType.CHOICES
     found = list(dict.fromkeys(given or ())) if many else (given or "").strip()
+    if field.is_email:
+        found = straighten(str(found))
     if not found and not field.missing:
         return found
     wrong = _wrong(field, found if isinstance(found, list) else [found], now) if found else ""
@@ -142,6 +147,8 @@ def _wrong(field: Field, given: Sequence[str], now: datetime) -> str:
         return "" if offered.issuperset(given) else "Choose from the answers that are offered"
     if field.type in {FieldType.DAY, FieldType.INSTANT}:
         return _wrong_time(field, given[0], now)
+    if field.is_email:
+        return "" if is_persons_address(given[0]) else WRONG_ADDRESS
     most = MAX_LINE if field.type is FieldType.LINE else MAX_TEXT
     return f"Shorten this answer to {most:,} characters" if len(given[0]) > most else ""
 

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from services.intake.people.records import ApiToken, CaseMembership, Invitation, Person, Session
 from shared.domain.access.policy import TABLE, Action, Role, Scope, Subject, Target, allows
 from shared.domain.copies.audience import Audience, AudienceKind
-from shared.domain.email_addresses import is_persons_address, straighten
+from shared.domain.email_addresses import WRONG_ADDRESS, is_persons_address, straighten
 from shared.domain.errors import Conflict, Invalid
 from shared.text.words import split_words
 
@@ -60,9 +60,7 @@ def clean_email(text: str) -> str:
     """The address as it is stored and sent to; raises Invalid ``email``."""
     found = straighten(text.strip())
     if not is_persons_address(found):
-        raise Invalid(
-            "email", "Enter an email address in the correct format, like name@example.com"
-        )
+        raise Invalid("email", WRONG_ADDRESS)
     return found
 
 

@@ -4,6 +4,8 @@ from collections import defaultdict
 from dataclasses import dataclass, replace
 
 from services.intake.domain.cases import Case, CaseState
+from services.intake.domain.deadlines.clocks import is_over
+from services.intake.domain.deadlines.facts import ClockFact, Timeline
 from services.intake.domain.publication import Publication
 from services.intake.front import actor
 from services.intake.handlers.desk import Desk
@@ -13,6 +15,7 @@ from services.intake.people.handlers.account_changes import held_accounts
 from services.intake.people.records import CaseMembership
 from services.intake.people.relatives import Advocate
 from services.intake.review.handlers.national_review.pool import list_entries
+from services.intake.review.handlers.overview.progress import by
 from services.intake.views.case_list import CaseList
 from shared.domain.access.policy import Action, Role, Target
 from shared.domain.calendar import add_working_days, local_date
@@ -32,6 +35,13 @@ _ROLES = {
     Role.AUDITOR: "auditor",
     Role.MANAGER: "manager",
     Role.ADMINISTRATOR: "administrator",
+}
+_OF_PEOPLE = frozenset({HoldKind.PERSON, HoldKind.LINK})
+_THINGS = {
+    HoldKind.PUBLICATION: "the published review",
+    HoldKind.PACK_LINK: "the Panel\u2019s link",
+    HoldKind.MAIL: "emails, packs and notices",
+    HoldKind.DESTRUCTION: "destruction",
 }
 _DECIDED_WITH = {HoldKind.POOL_ENTRY: Action.NATIONAL_OPEN, HoldKind.ACCOUNT: Action.PEOPLE_MANAGE}
 
@@ -101,7 +111,10 @@ def _find_overdue_staff(holds: list[RestoreHold], uow: UnitOfWork, desk: Desk) -
 
 
 def list_own_forms(uow: UnitOfWork, desk: Desk) -> list[HoldsForm]:
-    """The same as forms: the accounts, the pool, and then the cases, newest first."""
+    """The same as forms: the accounts, the pool, and then the cases.
+
+    Open cases come first, then those with people who are shut out, and then the newest.
+    """
     groups = defaultdict[str, list[ShownHold]](list)
     shown = [_describe(hold, uow, desk) for hold in find_own_holds(uow, desk)]
     for row in sorted(shown, key=lambda row: (list(HoldKind).index(row.hold.what), row.name)):
@@ -112,13 +125,26 @@ def list_own_forms(uow: UnitOfWork, desk: Desk) -> list[HoldsForm]:
     if rows := groups.pop(HoldKind.POOL_ENTRY, None):
         pool = "/reviewer-pool"
         forms.append(HoldsForm("Pool of reviewers", pool, f"{pool}/after-restore", rows))
-    for case in uow.find(Case, id=list(groups), order_by="reference", descending=True):
+    cases = uow.find(Case, id=list(groups), order_by="reference", descending=True)
+    facts = by("case", uow.find(ClockFact, case=list(groups)))
+
+    def can_wait(case: Case) -> tuple[bool, bool]:
+        has_people = any(row.hold.what in _OF_PEOPLE for row in groups[case.id])
+        return is_over(Timeline.of(facts.get(case.id, []))), not has_people
+
+    for case in sorted(cases, key=can_wait):
         page = f"/cases/{case.id}"
         form = HoldsForm(case.reference, page, f"{page}/after-restore", groups[case.id])
         if not may(Action.CASE_MANAGE, Target(case=case.id)):
             form = replace(form, page="", action=f"{page}/staff/after-restore")
         forms.append(form)
     return forms
+
+
+def list_still_closed(case: str, uow: UnitOfWork, desk: Desk) -> list[str]:
+    """Return what the person has yet to answer for on a case. It names nobody."""
+    rows = [_describe(hold, uow, desk) for hold in find_own_holds(uow, desk) if hold.case == case]
+    return sorted({_THINGS.get(row.hold.what) or row.role for row in rows})
 
 
 def _describe(hold: RestoreHold, uow: UnitOfWork, desk: Desk) -> ShownHold:
@@ -145,13 +171,17 @@ def _describe_account(hold: RestoreHold, uow: UnitOfWork, desk: Desk) -> ShownHo
 
 def _describe_person(hold: RestoreHold, uow: UnitOfWork, desk: Desk) -> ShownHold:
     person, case = hold.about, hold.case
-    name = directory.name_of(person, uow=uow, vault=desk.vault)
+    known = directory.see_some([person], uow=uow, vault=desk.vault)
+    name = next((seen.called if seen.email else seen.name for seen in known), person)
     is_guest = uow.count(Guest, id=person, revoked_at=None) > 0
     held = uow.find(CaseMembership, case=case, person=person, revoked_at=None)
     roles = {Role(member.role) for member in held} - {Role.MANAGER}
     words = " and ".join(words for role, words in _ROLES.items() if role in roles)
     if is_guest and uow.count(Advocate, id=person):
         words = "advocate"
+    relatives = [member for member in held if member.role == Role.FAMILY]
+    if labels := sorted({member.audience.partition(":")[2] for member in relatives} - {""}):
+        words += f" ({', '.join(labels)})"
     return ShownHold(
         hold,
         name,

@@ -5,7 +5,10 @@ from datetime import datetime, timedelta
 
 from shared.ports.records import Record
 
+WATCH_SECONDS = 20.0
+_SHOWN_FOR = timedelta(seconds=3 * WATCH_SECONDS)
 _STALE_AFTER = timedelta(minutes=5)
+"""Longer, so that a worker which reports late causes no second email."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -13,7 +16,7 @@ class SafeguardOutage:
     """A safeguard that a worker lacked at ``seen_at``. ``id`` is the safeguard's name.
 
     No worker ends an outage, because another may still lack the safeguard. It is over when none
-    has reported it for some minutes.
+    has reported it lately.
     """
 
     id: str
@@ -21,8 +24,12 @@ class SafeguardOutage:
     emailed_at: datetime
 
     def lasts(self, now: datetime) -> bool:
-        """Return whether the safeguard is still missing."""
+        """Return whether a report at this time is of the same outage."""
         return now - self.seen_at < _STALE_AFTER
+
+    def is_shown(self, now: datetime) -> bool:
+        """Return whether the pages still say that work waits."""
+        return now - self.seen_at < _SHOWN_FOR
 
 
 RECORDS = (Record(SafeguardOutage, "safeguard_outage"),)

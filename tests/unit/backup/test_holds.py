@@ -1,5 +1,6 @@
 """What a restore closes stays closed in each service until a manager has decided."""
 
+import re
 from contextlib import closing
 from datetime import UTC, datetime
 
@@ -10,7 +11,7 @@ from services.commands.backup.holds import place_holds
 from services.commands.backup.references import skip_references
 from services.hosting.composition import RECORDS
 from services.intake.domain.cases import Case
-from services.intake.people.records import Invitation
+from services.intake.people.records import CaseMembership, Invitation
 from services.intake.review.handlers.national_review.pool import check_pool
 from services.notification.domain.records import DeliveryState
 from shared.domain.access.policy import Role
@@ -103,6 +104,23 @@ def test_links_sessions_and_roles_are_closed(tmp_path, restore, answer):
         assert not mother.is_in
         answers = mother.get(), ann.get(), family.father.get(family.here)
         assert {one.status_code for one in answers} == {200 if answer == "reopen" else 404}
+
+
+def test_the_page_begins_with_people_and_says_what_is_still_closed(tmp_path, restore):
+    """A newer case with nobody shut out comes later, and relatives can be told apart."""
+    with closing(Site(tmp_path / "intake")) as site:
+        family = Family(site)
+        newer = site.open_case()
+        for role in site.find(CaseMembership, case=newer):
+            if role.role != Role.MANAGER:
+                with site.unit() as uow:
+                    uow.remove(CaseMembership, role.id)
+        holds = restore(site)
+        page = family.manager.get(PAGE).text
+        assert page.index(f'id="{family.case}"') < page.index(f'id="{newer}"')
+        assert re.search(r"\(\S+@\S+\), relative \(Father\)", page)
+        decide(family, {holds[family.her]: "reopen"})
+        assert re.search(r"still closed: [^<]*relative \(Father\)", family.manager.get(PAGE).text)
 
 
 def test_an_unused_invitation_ends(at):

@@ -80,7 +80,7 @@ def test_a_live_sites_document_waits_and_is_read_when_the_model_comes(
     fetch_model(tiny, tmp_path / "source", settings.models_dir)
     site.again(event)
     assert [NOTE[mark.start : mark.end] for mark in site.proposals("doc-1")] == [b"okafor"]
-    site.clock.forward(5 * 60)
+    site.clock.forward(60)
     assert watch(site) == ["name-model.missing"]
     assert "the model that finds names" not in site.browser(sites.OFFICER).get("/")
 

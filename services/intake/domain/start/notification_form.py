@@ -43,7 +43,7 @@ NOTIFIER = (
     Field("post", "Their job title"),
     Field("authority", "Local authority"),
     Field("phone", "Telephone number"),
-    Field("email", "Email address"),
+    Field("email", "Email address", is_email=True),
 )
 
 AWARENESS = (

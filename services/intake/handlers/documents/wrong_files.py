@@ -42,6 +42,14 @@ def _list_agreeing(document: str, at: Recording) -> list[str]:
     return [one.recorded_by for one in (*before, *last)]
 
 
+def list_proposed_deletions(uow: UnitOfWork) -> list[CaseRecord]:
+    """Return, of every case, the answers that wait for a second person."""
+    last = uow.find(CaseRecord, record_kind=DELETION_KIND, outcome="yes", holds=True)
+    return [
+        answer for answer in last if not uow.count(CaseRecord, id=answer.replaces, outcome="yes")
+    ]
+
+
 def _list_options(at: Recording) -> tuple[tuple[str, str], ...]:
     return tuple(
         (one.document, f"The file of breach {one.number}")

@@ -6,7 +6,7 @@ from flask.typing import ResponseReturnValue
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
 from services.intake.review.handlers.restore_decisions import decide_holds
-from services.intake.views.restore_holds import find_own_holds, list_own_forms
+from services.intake.views.restore_holds import find_own_holds, list_own_forms, list_still_closed
 from shared.domain.access.policy import Action
 from shared.domain.errors import Conflict
 from shared.domain.ids import is_id
@@ -58,10 +58,12 @@ def _decide(case: str, front: Front) -> ResponseReturnValue:
         with front.units() as uow:
             allowed = find_own_holds(uow, front.desk)
             decide_holds(reopen, allowed, Recording(case, actor(), uow, front.desk))
+            closed = list_still_closed(case, uow, front.desk) if case else []
             uow.commit()
     except Conflict as error:
         return _render(front, error.message), 409
-    flash("Your answers are saved.", "success")
+    rest = f" On that case, these are still closed: {'; '.join(closed)}." if closed else ""
+    flash(f"Your answers are saved.{rest}", "success")
     return redirect(_PAGE, 303)
 
 

@@ -24,6 +24,7 @@ from shared.domain.access.policy import Action, Role
 from shared.domain.calendar import local_date
 from shared.ports.case_holds import CaseStanding, DatedStep
 from shared.ports.unit_of_work import UnitOfWork
+from shared.records.restore_holds import is_destruction_held
 from shared.sealed.sealed_text import ignore_destroyed_key
 
 PROPOSED = "proposed"
@@ -78,6 +79,8 @@ def on_destruction_changed(event: Event, uow: UnitOfWork, desk: Desk) -> None:
     if not uow.count(Case, id=event.case, state=CaseState.OPEN):
         return
     body = event.body
+    if body["state"] == PROPOSED and is_destruction_held(event.case, uow):
+        return  # The event was in the backup, and the restore has ended its proposal.
     at = Recording(event.case, body["actor"], uow, desk)
     # A case with nothing public loses its keys at once, often before this event is heard.
     with ignore_destroyed_key():

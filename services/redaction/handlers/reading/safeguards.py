@@ -14,7 +14,6 @@ from shared.ports.clock import Clock
 from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
-WATCH_SECONDS = 60.0
 _EMAIL_EVERY = timedelta(days=1)
 
 
@@ -92,4 +91,4 @@ def list_outages(safeguards: Safeguards, units: UnitOfWorkFactory, clock: Clock)
         return []
     with units() as uow:
         outages = uow.find(SafeguardOutage, order_by="id")
-    return [Safeguard(outage.id) for outage in outages if outage.lasts(clock.now())]
+    return [Safeguard(outage.id) for outage in outages if outage.is_shown(clock.now())]

@@ -139,6 +139,13 @@ def withdraw(case: str, proposal: str, actor: str, *, uow: UnitOfWork, log: Log)
     _log(uow, log, found, "destruction.withdrawn", actor)
 
 
+def end_proposals(*, uow: UnitOfWork, log: Log) -> None:
+    """End every waiting proposal after a restore, which tells intake itself."""
+    for found in uow.find(CaseDestruction, state=_S.PROPOSED):
+        uow.save(replace(found, state=_S.WITHDRAWN))
+        _append_step(uow, log, found, "destruction.stopped", "storage")
+
+
 def confirm(
     case: str, proposal: str, actor: str, answers: Answers, rules: Rules, today: date,
     *, uow: UnitOfWork, log: Log, clock: Clock,
@@ -293,13 +300,17 @@ def _proposed(uow: UnitOfWork, case: str, proposal: str) -> CaseDestruction:
 
 def _log(uow: UnitOfWork, log: Log, one: CaseDestruction, kind: str, actor: str) -> None:
     """Put a step on the log, and tell intake, which asks for the second person."""
+    _append_step(uow, log, one, kind, actor)
     case, part = case_of(one.id), "sources" if is_sources(one.id) else "case"
-    facts = {"actor": actor, "proposal": one.proposal, "reason": one.reason}
-    if is_sources(one.id):
-        facts["part"] = part
-    if one.answered:
-        facts["answered"] = ",".join(one.answered)
-    log.append(uow, LogEntry(new_id("log"), kind, case, facts))
     state = kind.removeprefix("destruction.")
     body = {"proposal": one.proposal, "part": part, "state": state, "actor": actor}
     uow.emit("destruction.changed", case=case, aggregate=f"{case}.destruction", body=body)
+
+
+def _append_step(uow: UnitOfWork, log: Log, found: CaseDestruction, kind: str, actor: str) -> None:
+    facts = {"actor": actor, "proposal": found.proposal, "reason": found.reason}
+    if is_sources(found.id):
+        facts["part"] = "sources"
+    if found.answered:
+        facts["answered"] = ",".join(found.answered)
+    log.append(uow, LogEntry(new_id("log"), kind, case_of(found.id), facts))

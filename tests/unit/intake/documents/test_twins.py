@@ -4,6 +4,8 @@ from dataclasses import replace
 
 import pytest
 
+from services.commands.backup.holds import place_holds
+from services.hosting.composition import RECORDS
 from services.intake.domain.documents.accepted import Document, DocumentState, WithdrawReason
 from services.intake.earlier_data.documents import close_older_twins
 from services.intake.handlers.breaches import OUTCOME, breaches
@@ -33,17 +35,30 @@ def list_notices(room: Room) -> list[str]:
     return [event.body["notice"] for event in room.events("case.notice")]
 
 
-def agree_to_delete(room: Room, document: Document) -> None:
-    """Record the breach's outcome, and two people's agreement."""
+def agree_to_delete(room: Room, document: Document, people=(MANAGER, LA)) -> None:
+    """Record the breach's outcome, and these people's agreement."""
     with room.unit() as uow:
         recording = Recording(document.case, MANAGER, uow, room.desk)
         (breach,) = breaches(recording)
         now = room.clock.now().isoformat()
         outcome = {"outcome": "reported", "reference": "IC-1", "decided_at": now}
         add_record(OUTCOME, {"breach": breach.id, **outcome}, recording)
-        for person in (MANAGER, LA):
+        for person in people:
             answer = {"document": document.id, "delete": "yes"}
             add_record(DELETION, answer, replace(recording, by=person))
+
+
+def test_a_restore_ends_a_proposal_to_delete(room, sent, make_database):
+    """Its proposer may have changed her answer since the backup."""
+    room.take_back(sent[0])
+    agree_to_delete(room, sent[0], [MANAGER])
+    others = {name: make_database(name, RECORDS[name]) for name in RECORDS if name != "intake"}
+    place_holds({"intake": room.units, **others}, room.clock.now())
+    with room.unit() as uow:
+        recording = Recording(sent[0].case, LA, uow, room.desk)
+        assert find_deletion_state(sent[0].id, recording) == "kept"
+        add_record(DELETION, {"document": sent[0].id, "delete": "yes"}, recording)
+        assert find_deletion_state(sent[0].id, recording) == "proposed"
 
 
 def test_an_attempt_that_died_changes_nothing_and_the_next_does_it_all(room, sent):

@@ -17,6 +17,15 @@ def manager(site):
     return Manager(site, site.open_case(aware_at=START))
 
 
+@pytest.mark.parametrize("address", ["o\u2019neil@nhs", "pat@example.123", "pat@example.o"])
+def test_the_notifier_needs_a_real_email_address(manager, address):
+    """It is checked and straightened like any other."""
+    page = f"/cases/{manager.case}/notifier"
+    assert "in the correct format" in manager.browser.send(page, {"email": address}).text
+    manager.sends("notifier", {"email": "o\u2019neil@nhs.net"})
+    assert "o&#39;neil@nhs.net" in manager.reads("notification-pack")
+
+
 def test_the_pack_lists_its_gaps_until_it_is_complete_without_a_name(site, manager):
     """An unborn child needs neither name nor date of birth. Partners read it and change nothing."""
     empty = manager.pack()
@@ -31,6 +40,7 @@ def test_the_pack_lists_its_gaps_until_it_is_complete_without_a_name(site, manag
     ]
     chosen = {"place": "hospital", "media": "no", "sex": "not-known", "disability": "not-known"}
     chosen |= {"plan": "never", "part": "harmed", "age": "", "kind": "serious-harm"}
+    chosen |= {"email": "pat@example.org"}
     chosen |= boxes("happened_on", START.date()) | boxes("expected_on", date(2027, 2, 1))
     for title, page in (
         ("Who notifies", "notifier"),

@@ -6,6 +6,7 @@ from datetime import datetime
 from services.intake.people.domain import LONGEST, MAX_DEVICES, session_lives
 from services.intake.people.guest import Guest
 from services.intake.people.handlers import access_sources
+from services.intake.people.handlers.account_changes.held_accounts import find_leaders
 from services.intake.people.hashing import DirectoryKey, fresh_secret, same
 from services.intake.people.records import KnownDevice, Person, Session
 from shared.domain.access.access_tokens import (
@@ -40,10 +41,16 @@ def begin(
     Every way of signing in comes here. Raises Refused ``account-unconfirmed`` after a restore.
     """
     if is_account_held(person.id, uow):
+        is_leader = bool(find_leaders([person.id], uow))
+        who = (
+            "whoever restored Lockgate"
+            if is_leader
+            else "the partnership's manager or the administrator"
+        )
         raise Refused(
             "account-unconfirmed",
             "Lockgate was restored from a backup, and your account has not been confirmed since. "
-            "You have done nothing wrong. Ask the partnership's manager or the administrator.",
+            f"You have done nothing wrong. Ask {who}.",
         )
     now, secret, guest = clock.now(), fresh_secret(), _guest(person.id, uow)
     ends_at = now + LONGEST
