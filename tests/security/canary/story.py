@@ -129,6 +129,7 @@ class Story:
                 body[one.name] = self.day(300 * one.ahead)
             elif one.type is FieldType.INSTANT:
                 body[one.name] = self.instant()
+        body |= {field.name: "{}@example.org" for field in kind.fields if field.is_email}
         on = self.requests["hospital"] if kind.of_request else case.api
         writer = self.people[by] if by else case.manager
         self.records[name] = self.fill(writer, f"{on}/{name}", case.tag, **body | given)["id"]

@@ -118,9 +118,9 @@ def test_the_page_begins_with_people_and_says_what_is_still_closed(tmp_path, res
         holds = restore(site)
         page = family.manager.get(PAGE).text
         assert page.index(f'id="{family.case}"') < page.index(f'id="{newer}"')
-        assert re.search(r"\(\S+@\S+\), relative \(Father\)", page)
+        assert re.search(r"\(\S+@\S+\), relative \(Father A\)", page)
         decide(family, {holds[family.her]: "reopen"})
-        assert re.search(r"still closed: [^<]*relative \(Father\)", family.manager.get(PAGE).text)
+        assert re.search(r"still closed: [^<]*relative \(Father A\)", family.manager.get(PAGE).text)
 
 
 def test_an_unused_invitation_ends(at):

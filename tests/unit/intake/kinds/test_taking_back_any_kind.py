@@ -66,7 +66,7 @@ def draw_answer(field, site, chance):
     if field.type is FieldType.FILE:
         return site.files.get(field.purpose)
     if field.type in {FieldType.LINE, FieldType.TEXT}:
-        return "As agreed"
+        return "pat@example.org" if field.is_email else "As agreed"
     if not field.missing and chance.random() < 0.4:
         return None
     if field.type is FieldType.DAY:

@@ -20,8 +20,8 @@ def manager(site):
 @pytest.mark.parametrize("address", ["o\u2019neil@nhs", "pat@example.123", "pat@example.o"])
 def test_the_notifier_needs_a_real_email_address(manager, address):
     """It is checked and straightened like any other."""
-    page = f"/cases/{manager.case}/notifier"
-    assert "in the correct format" in manager.browser.send(page, {"email": address}).text
+    for page, field in (("notification-pack", "notifier_email"), ("notifier", "email")):
+        assert "in the correct format" in manager.tries(page, {field: address}).text
     manager.sends("notifier", {"email": "o\u2019neil@nhs.net"})
     assert "o&#39;neil@nhs.net" in manager.reads("notification-pack")
 
