@@ -23,6 +23,7 @@ from typing import Any, Protocol, TypeGuard
 from services.redaction.detectors.cells.across_seams import add_across_seams
 from services.redaction.detectors.cells.tabled import tabled
 from services.redaction.detectors.cells.tables import Tables, read_tables
+from services.redaction.detectors.entities.names.broken import complete_broken_names
 from services.redaction.detectors.entities.names.linked import later
 from services.redaction.detectors.entities.places.named_homes import find_named_homes
 from services.redaction.detectors.entities.proper import ProperNameDetector
@@ -61,6 +62,7 @@ from services.redaction.detectors.registered.name_ends import (
 )
 from services.redaction.detectors.registered.note_marks import across_note_marks, without_note_marks
 from services.redaction.detectors.registered.soft_hyphens import torn
+from services.redaction.detectors.registered.titled import adopt_titled_names
 from services.redaction.detectors.scoring.guidance_pages import is_guidance_page
 from services.redaction.detectors.scoring.placeholders import is_optional_ending, is_placeholder
 from services.redaction.detectors.structured.dates.births_after_names import mark_births_after_names
@@ -156,6 +158,7 @@ def detect(
         if mentions := list(find_mentions(text, names, spans, scores)):
             spans = spare_marks(text, [*spans, *mentions], register)
             spans = lower_weak_guesses(text, spans, scores)
+        spans = complete_broken_names(text, spans)
         proposed = add_attendees_initials(text, settle_posts(text, resolve(spans, text)), register)
         proposed = mark_births_after_names(text, proposed, register)
         if scores and _asks_judge.get():
@@ -261,7 +264,7 @@ def _found(text: str, register: Register, detectors: Sequence[Detector]) -> list
     found += stamped("postcode", list(find_named_homes(text, found)))
     found = list(split_nominals(text, found))
     found += stamped("later", later(text, found))
-    return adopt(parted(text, found), text)
+    return adopt(adopt_titled_names(text, list(parted(text, found))), text)
 
 
 @contextmanager

@@ -2,6 +2,9 @@
 
 import re
 
+from services.redaction.detectors import base
+from services.redaction.detectors.registered.name_fit import Person
+from services.redaction.handlers.rules.names import namesakes
 from tests.security.sequences.notes import case, exchange
 
 __all__ = ["case", "exchange"]
@@ -99,3 +102,73 @@ def test_a_name_that_a_later_form_gives_her_is_not_hers_to_read(case):
 
     assert "[not sure who] saw" in case.read("note", "mother")
     assert re.search(r"Carys Pugh.*\[Mother\]", case.read("form", "mother"), re.DOTALL)
+
+
+def _list_labels(case, name):
+    return [(mark["label"], mark["state"]) for mark in _list_marks(case, name)]
+
+
+def test_a_name_with_a_middle_name_is_one_question_for_the_case(case):
+    """The father does not read it, and the answer reaches other spellings and later documents."""
+    case.upload("note", "Owen John Doyle has a conviction.")
+    case.upload("police", "Suspect: DOYLE, Owen John")
+    case.upload("unanswered", "Owen Paul Doyle rang.")
+    case.share("unanswered", "father")
+    assert "[not sure who] rang" in case.read("unanswered", "father")
+
+    row = case.find_row("Owen John Doyle")["id"]
+    page = f"/cases/{case.id}/table?row={row}"
+    shown = case.exchange.visit("redaction", case.make_id("officer"), page).text
+    assert "Person 1 (somebody else)" in shown
+    case.send_row("officer", "identify", "Owen John Doyle", person="Person 1")
+    case.upload("later", "Owen John Doyle rang again.")
+
+    for name in ("note", "police", "later"):
+        assert _list_labels(case, name) == [("Person 1", "accepted")]
+
+
+def test_a_middle_name_that_is_the_fathers_settles_his_first_name_too(case):
+    """There is then no namesake whom it could mean."""
+    case.upload("note", "Owen John Doyle came. Owen left.")
+    case.send_row("officer", "identify", "Owen John Doyle", person="Father")
+    case.upload("later", "Owen John Doyle rang. Owen was late.")
+
+    for name in ("note", "later"):
+        assert _list_labels(case, name) == [("Father", "accepted")] * 2
+
+
+def test_a_stored_namesake_with_the_fathers_label_becomes_a_question(case, monkeypatch):
+    """Only the copy that shows him as the father's own closes before the officer has answered."""
+    summarise = namesakes._summarise
+    with monkeypatch.context() as earlier:
+        earlier.setattr(Person, "may_be_namesake", lambda *_: False)
+        earlier.setattr(
+            namesakes, "_summarise", lambda file: summarise(file)._replace(has_long_match=False)
+        )
+        case.upload("note", "Owen John Doyle has a conviction.")
+        case.share("note", "father")
+        case.approve("note", "reviewer")
+        assert "Owen John Doyle" in case.read("note", "father")
+    # A new release starts with nothing in memory.
+    monkeypatch.setattr(namesakes, "keep_with_case", lambda _case, _key, make: make())
+    case.upload("other", "Carys Pugh came.")
+
+    assert _list_labels(case, "note") == [("Father or Person 1?", "open")]
+    assert case.read("note", "father") == ""
+    assert "[Father] has" in case.read("note", "reviewer")
+    case.send_row("officer", "identify", "Owen John Doyle", person="Person 1")
+    assert case.read("note", "reviewer") == ""
+
+
+def test_a_stored_doubt_about_a_title_closes_no_copy_when_the_register_is_saved(case, monkeypatch):
+    """It says nothing false."""
+    with monkeypatch.context() as earlier:
+        earlier.setattr(base, "adopt_titled_names", lambda _text, spans: spans)
+        case.upload("note", "Then Cllr Owen Doyle rang.")
+        case.share("note", "reviewer")
+    approved = case.read("note", "reviewer")
+    assert "?] rang" in approved
+    case.add_relative("uncle")
+    case.settle()
+
+    assert case.read("note", "reviewer") == approved

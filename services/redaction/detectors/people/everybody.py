@@ -170,6 +170,16 @@ class Everybody:
         words, title = mention.words, mention.title
         return person.judge_name(words, title) > before.judge_name(words, title)
 
+    def may_be_namesake(self, mention: Mention, person: Person) -> bool:
+        """Return whether a full name differs from a registered person's as a relative's might.
+
+        A form that gives the longer name proves nothing, unless it calls it another name of theirs.
+        """
+        if not person.entry or not mention.is_full or mention.main_name:
+            return False
+        as_registered = self._without_other_names.get((person.entry, person.form), person)
+        return as_registered.may_be_namesake(mention.words)
+
     def may_be_borrowed(self, mention: Mention, person: Person) -> bool:
         """Return whether a whole name outside its field shares no word with its user's own.
 

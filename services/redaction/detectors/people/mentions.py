@@ -16,6 +16,8 @@ from services.redaction.detectors.people.name_fields import (
     is_row_of_answers,
 )
 from services.redaction.detectors.registered.name_fit import split_name
+from services.redaction.detectors.registered.naming import NAME
+from services.redaction.detectors.registered.titled import shorten_title
 from services.redaction.detectors.structured.dates.nominals import NOMINAL
 from services.redaction.detectors.word_lists import cues, heads
 from services.redaction.domain.names.labels import Labeller
@@ -37,6 +39,8 @@ _LIST_GOES_ON = re.compile(r", [A-Z][a-z]| and | & |['\u2019]s")
 _SURNAMES = re.compile(r"(?i)\b(?:sur|last ?|family )name\b")
 _ENDS_CELL = re.compile(r"[\t\n]|\Z")
 _ENDS_ENTRY = re.compile(r"[;.\t\n]|,? [(\d-]|\Z")
+_LINE_NUMBER = re.compile(r" *\n\s*(\d{1,4})\.?\s+")
+_NUMBERED_PROSE = re.compile(r" *(\d{1,4})\.?\s.*\b[a-z]+,? ")
 _MAIL_ADDRESS = re.compile(r"(?: \([^()\n]*\))?(\"?) ?<([^<>@\s]+)@")
 
 
@@ -68,6 +72,8 @@ class Mention(NamedTuple):
     from_fields: bool = False
     main_name: _Name | None = None
     other_name: tuple[str, ...] = ()
+    follows_word: bool = False
+    """No comma or bracket sets it off, so a ``kin`` may be another person: "told mum Erin fell"."""
 
     @property
     def is_full(self) -> bool:
@@ -85,10 +91,12 @@ def read_mentions(
     for span, form in zip(spans, forms, strict=True):
         sentence = bisect_right(ends, span.start)
         paragraph += bool(_BREAK.search(text, done, span.start))
-        title, words = split_name(text[span.start : span.end])
-        found.append(
-            Mention(span, words, form, *_read_cues(text, span, title), sentence, paragraph)
-        )
+        written = text[span.start : span.end]
+        title, words = split_name(shorten_title(written) if span.detector == NAME else written)
+        mention = Mention(span, words, form, *_read_cues(text, span, title), sentence, paragraph)
+        if mention.kin and text[max(0, span.start - 2) : span.start].rstrip(" ").isalpha():
+            mention = mention._replace(follows_word=not _KIN_AFTER.match(text, span.end))
+        found.append(mention)
         done = span.end
     mentions = _join_halves(text, list(found))
     places = [(span.start, span.end) for span in spans]
@@ -219,6 +227,8 @@ def _join_halves(text: str, found: list[Mention]) -> list[Mention]:
         in_list = at > 1 and text[found[at - 2].span.end : one.span.start] == ", "
         is_nominal = two.span.start == one.span.end + 1 and NOMINAL.match(text, one.span.start)
         halves = (two, one) if is_nominal else _order_halves(text, one, two, whole, headed)
+        if _is_cut_by_line_number(text, one, two):
+            halves = one, two
         if halves and not in_list:
             given, last = halves
             words, form = given.words + last.words, NameForm(given.form.words + last.form.words)
@@ -226,6 +236,19 @@ def _join_halves(text: str, found: list[Mention]) -> list[Mention]:
                 half._replace(words=words, form=form, joined=True) for half in (one, two)
             )
     return found
+
+
+def _is_cut_by_line_number(text: str, given: Mention, surname: Mention) -> bool:
+    """Return whether a sentence has a first name on one numbered line and a surname on the next."""
+    number = _LINE_NUMBER.fullmatch(text, given.span.end, surname.span.start)
+    if not number or surname.title or {len(given.words), len(surname.words)} != {1}:
+        return False
+    line_start = text.rfind("\n", 0, given.span.start) + 1
+    line = _NUMBERED_PROSE.fullmatch(text, line_start, given.span.start)
+    is_next_line = line is not None and int(line[1]) + 1 == int(number[1])
+    # In a numbered list, "Ring Craig" is followed by "Imogen to see the GP" or "Rudkin: ...".
+    is_new_name = is_given_name(surname.words[0]) or text.startswith(":", surname.span.end)
+    return is_next_line and not is_new_name and not given.title
 
 
 def _is_mail_name(text: str, surname: Mention, given: Mention) -> bool:

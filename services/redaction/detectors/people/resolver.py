@@ -7,7 +7,7 @@ fit two people alike, whoever was named last.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from services.redaction.detectors.ner.words import is_given_name
@@ -23,14 +23,20 @@ _OUTSIDE = cues.FAR_KIN.difference({"boyfriend", "girlfriend", "fiance", "fiance
     {"grandson", "granddaughter", "grandchild", "niece", "nephew"}
 ) | {"lodger", "neighbour", "landlord", "babysitter"}
 """What the household's own people are seldom called."""
+_SEXED_OUTSIDE = _OUTSIDE & (cues.FEMALE_KIN | cues.MALE_KIN)  # a "grandparent" may be a nan
+_YOUNG = frozenset({"child", "baby", "sibling"})
 _Fits = dict[Person, Fit]
 
 
 class Candidates(NamedTuple):
-    """The ``people`` whom a name may mean, and whether it may be ``another`` who is on no list."""
+    """The ``people`` whom a name may mean, and whether it may be ``another`` who is on no list.
+
+    If that is a relative of the same name, ``namesake`` is the mention that tells of them.
+    """
 
     people: tuple[Person, ...]
     another: bool = False
+    namesake: Mention | None = None
 
 
 def resolve_mentions(
@@ -47,7 +53,9 @@ def resolve_mentions(
     present = set(filter(None, sure))
     beside = {(one.sentence, who) for one, who in zip(mentions, sure, strict=True)}
     as_typed = _list_names_as_typed(mentions, fits)
+    namesakes = _list_namesakes(mentions, sure, everybody)
     last: dict[Person, Mention] = {}
+    doubted: dict[Person, Mention | None] = {}  # the namesake whom the ``last`` name may mean
     for mention, its, only in zip(mentions, fits, sure, strict=True):
         recent = {
             one
@@ -66,8 +74,10 @@ def resolve_mentions(
             left = alike
         else:
             left = _weigh(its, recent, present)
+        namesake = _find_namesake(mention, left, namesakes, {who: doubted[who] for who in recent})
         if only and mention.is_full:
             last[only] = mention
+            doubted[only] = namesake
         is_unlikely = all(_is_unlikely(mention, one, its[one]) for one in left)
         # One sentence that has the same names in two orders speaks of two people.
         is_second = (
@@ -75,7 +85,42 @@ def resolve_mentions(
             and its[only] is not Fit.TYPED
             and (mention.sentence, only, frozenset(list_pieces(mention.words))) in as_typed
         )
-        yield Candidates(tuple(left), is_unlikely or is_second)
+        yield Candidates(tuple(left), is_unlikely or is_second or bool(namesake), namesake)
+
+
+def _list_namesakes(
+    mentions: Sequence[Mention], sure: Sequence[Person | None], everybody: Everybody
+) -> dict[Person, list[Mention]]:
+    """Return, by registered person, the full names that fit only them but may be a relative's."""
+    namesakes = defaultdict(list)
+    for mention, person in zip(mentions, sure, strict=True):
+        if not person or not person.entry or not mention.is_full:
+            continue
+        if everybody.may_be_namesake(mention, person) or _is_other_kin(mention, person):
+            namesakes[person].append(mention)
+    return namesakes
+
+
+def _find_namesake(
+    mention: Mention,
+    people: Sequence[Person],
+    namesakes: Mapping[Person, Sequence[Mention]],
+    just_named: Mapping[Person, Mention | None],
+) -> Mention | None:
+    """Return the mention of a namesake whom a name may mean as well as one of ``people``."""
+    for person in people:
+        others = namesakes.get(person, ())
+        if mention in others:
+            return mention
+        if mention.kin in person.cues:
+            continue
+        if mention.is_full:
+            others = [other for other in others if other.words == mention.words]
+        elif person in just_named:
+            others = [other for other in others if other == just_named[person]]
+        if others:
+            return others[0]
+    return None
 
 
 def _list_names_as_typed(
@@ -189,7 +234,18 @@ def _is_unlikely(mention: Mention, person: Person, fit: Fit) -> bool:
     if mention.kin in person.cues:
         return False
     has_post = mention.post and not person.post and mention.title not in person.cues
-    is_outsider = mention.kin in _OUTSIDE and person.is_household
-    return fit is Fit.POSSIBLE or (
-        not mention.is_full and bool((person.entry and has_post) or is_outsider)
-    )
+    is_colleague = bool(person.entry and has_post) and not mention.is_full
+    return fit is Fit.POSSIBLE or is_colleague or _is_other_kin(mention, person)
+
+
+def _is_other_kin(mention: Mention, person: Person) -> bool:
+    """Whether a word of kinship does not fit an entry. A father may well be somebody's brother."""
+    kin = mention.kin
+    if not person.entry or not kin or kin in person.cues:
+        return False
+    is_other_sex = kin in {"m": cues.FEMALE_KIN, "f": cues.MALE_KIN}.get(person.sex, ())
+    is_too_young = kin in cues.PARENTS and not _YOUNG.isdisjoint(person.cues)
+    if (is_other_sex or is_too_young) and not mention.follows_word:
+        return True
+    is_other_relative = kin in cues.FAR_KIN and not _SEXED_OUTSIDE.isdisjoint(person.cues)
+    return kin in _OUTSIDE and (person.is_household or is_other_relative)

@@ -52,7 +52,8 @@ def _as_misread(word: str) -> set[str]:
     }
 
 
-_LINKS = {read for word in PARTICLES | {"an", "mhic"} for read in _as_misread(word)}
+_PARTICLES = PARTICLES | {"an", "mhic"}
+_LINKS = {read for word in _PARTICLES for read in _as_misread(word)}
 _BETWEEN = re.compile(
     rf"(?:[ \t\n]{{1,2}}(?:{'|'.join(sorted(_LINKS))}))+[ \t\n-]{{1,2}}"
     r"|[\s,_+/\-(]{0,4}|[ \t\n]{1,2}(?:[a-z]\.? ?){1,2}[\s,]{0,2}|[._]|\) ?"
@@ -136,8 +137,17 @@ def _beside(low: str, last: Hit, hit: Hit) -> Hit | None:
     between = low[last.end : hit.start]
     if "\n\n" in between or not _BETWEEN.fullmatch(between) or _is_next(low, between, last, hit):
         return None
+    if _is_word_between(between.strip(), last, hit):
+        return None
     sure = max(last.confidence, hit.confidence, 0.95)
     return Hit(last.start, hit.end, FormKind.FULL, same, sure)
+
+
+def _is_word_between(between: str, last: Hit, hit: Hit) -> bool:
+    """Whether two mentions have a word between them, and no initials: "Gaz is Gareth"."""
+    if last.kind in _WHOLE and hit.kind in _WHOLE:
+        return any(map(str.isalpha, between))
+    return between in _WORDS and between not in _PARTICLES
 
 
 def _is_next(low: str, between: str, last: Hit, hit: Hit) -> bool:

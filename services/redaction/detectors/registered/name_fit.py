@@ -3,6 +3,7 @@
 import re
 from enum import IntEnum
 from functools import lru_cache
+from itertools import pairwise
 from typing import NamedTuple
 
 from rapidfuzz.distance import OSA
@@ -91,6 +92,25 @@ class Person(NamedTuple):
         ]
         return bool(verdicts) and all(verdicts)
 
+    def may_be_namesake(self, words: tuple[str, ...]) -> bool:
+        """Whether a full name is theirs with a word added, or with half of their surname."""
+        written = list_pieces(words)
+        own = {piece for name in self.names for piece in list_pieces(name)}
+        added = _list_added(written, own)
+        if added:
+            return len(written) - len(added) > 1
+        surnames = [
+            set(list_pieces(name[-1:]))
+            for name in self.names
+            if "-" in name[-1] and written[-1] in list_pieces(name[-1:])
+        ]
+        is_whole = any(name[-1] == words[-1] for name in self.names)
+        return (
+            bool(surnames)
+            and not is_whole
+            and not any(pieces <= set(written) for pieces in surnames)
+        )
+
     def judge_title(self, title: str) -> Fit:
         """The best that a surname with this title can fit: "Mr Okafor" is no mother or child."""
         if title in self.cues or title not in _SEXES:
@@ -116,6 +136,17 @@ def _list_words(names: tuple[tuple[str, ...], ...]) -> frozenset[str]:
         if len(name) > 1:
             found.add(name[0][0] + name[-1][0])
     return frozenset(found)
+
+
+def _list_added(written: tuple[str, ...], own: set[str]) -> list[str]:
+    """Return the written words that stand for none of a person's own, however they are spelt."""
+    missing = own.difference(written)
+    added = [word for word in written if word not in own]
+    for left, right in pairwise(written):
+        is_gap_in_word = any(OSA.distance(left + right, word) <= 1 for word in missing)
+        if is_gap_in_word:  # "Branni gan", "Mary Anne" for Maryann
+            added = [word for word in added if word not in {left, right}]
+    return [word for word in added if not any(_may_stand_for(word, old) for old in missing)]
 
 
 def _disagree(added: set[str], missing: set[str]) -> bool:

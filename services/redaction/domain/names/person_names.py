@@ -33,6 +33,7 @@ _FAMILIAR = re.compile(
 )
 _DOT_AFTER_INITIAL = re.compile(r"(?<=\b[A-Z])\.(?=[A-Z])")
 _POSSESSIVE = re.compile(r"['\u2019][sS]?\Z")
+_TORN = re.compile(r"(?<=[a-z])-\s+(?=[a-z])")
 _JOIN = re.compile(r"[-\s']+")
 
 
@@ -58,7 +59,11 @@ class PersonName:
 
 
 def tidy_mention(written: str) -> str:
-    """Return a name from running text without its "'s", and with "J.R." as two words."""
+    """Return a name from running text without its "'s", and with "J.R." as two words.
+
+    A word that is torn over two lines is one again.
+    """
+    written = _TORN.sub("", written)
     return _DOT_AFTER_INITIAL.sub(" ", _POSSESSIVE.sub("", " ".join(written.split())))
 
 

@@ -7,6 +7,7 @@ identifier is a name too.
 from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import combinations
 
+from services.redaction.detectors.entities.names.broken import complete_broken_names
 from services.redaction.detectors.ner.joined_names import list_disguised_words
 from services.redaction.detectors.ner.spreading import FIRM, find_mentions, list_ways_written
 from services.redaction.detectors.structured.identifiers.same_numbers import (
@@ -158,7 +159,7 @@ def join_mentions(
                     start=run[0].start, end=run[-1].end, category=said.category, label=said.label
                 )
             )
-    return sorted(joined)
+    return sorted(complete_broken_names(text, joined))
 
 
 def _is_stranger(span: Span) -> bool:

@@ -244,7 +244,7 @@ def _stands(mention: Mention, found: Candidates, home: NameForm | None, here: se
         if not people:
             return not (mention.title or mention.joined or is_shared_name(span))
         is_theirs = [one.entry for one in people] == [span.label] and not span.entry
-        return is_theirs and mention.is_full  # see ``person_labels.owned``
+        return is_theirs and mention.is_full and not found.namesake  # see ``person_labels.owned``
     if not is_numbered(span) or mention.joined or people[1:] or any(one.entry for one in people):
         return False
     if not people or found.another or people[0].form not in here:
@@ -324,7 +324,8 @@ def _describe(
     # Only the register's matcher lets a relative read a name as their own.
     is_unmatched = not is_match and any(one.entry for one in people)
     if not people or found.another or (is_unmatched and not people[1:]):
-        people.append(describe_stranger(mention.form, [mention]))
+        stranger = found.namesake or mention
+        people.append(describe_stranger(stranger.form, [stranger]))
     labels = tuple(dict.fromkeys(map(label, people)))
     if not labels[1:] and people[0].entry:
         category, name, reason, entry = REGISTERED.describe_people(labels, register)

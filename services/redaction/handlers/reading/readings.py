@@ -43,6 +43,7 @@ from services.redaction.handlers.documents.register.stored_register import (
     open_register,
 )
 from services.redaction.handlers.documents.reviews import unreadable
+from services.redaction.handlers.reading.detection.longer_names import follow_answers
 from services.redaction.handlers.reading.detection.proposing import (
     Detected,
     detect_in_files,
@@ -457,6 +458,7 @@ def _start_proposals(
     proposals = identify_proposals(document.proposals, document.texts, register, uow, vault)
     proposals = prepare_marks(proposals, document.texts, document.publisher, uow)
     proposals = carry_forward(proposals, decided_before)
+    proposals = follow_answers(proposals, document.texts, register, uow)
     proposals = [taken_out_if_certain(proposal, certain, now) for proposal in proposals]
     return carry_answers(proposals, document.texts, earlier, uow, vault)
 

@@ -8,6 +8,9 @@ stay, and count as approved under the new register.
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from services.redaction.detectors.registered.name_fit import split_name
+from services.redaction.detectors.registered.titled import shorten_title
+from services.redaction.detectors.word_lists.cues import FORMAL_TITLES
 from services.redaction.domain.detection.found_names import BY_CASE, FileFindings
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.detection.taken_names import keep_names_in_pieces
@@ -34,7 +37,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.register_changes.former_entries import unregister_unmatched
 from services.redaction.domain.second_reading.records import Why
-from services.redaction.domain.spans import BY_HAND, SPREAD, Detect
+from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, SPREAD, Detect
 from services.redaction.handlers.documents.case_files import is_source
 from services.redaction.handlers.documents.copies.withdrawals import SHOWS_LESS
 from services.redaction.handlers.documents.register.searching import announce_searched
@@ -353,7 +356,7 @@ def _merged(
     """
     known = unregister_unmatched(known, fresh, texts, register)
     fresh = keep_names_in_pieces(drop_marks_in_taken_numbers(fresh, known), known)
-    merged = {p.id: p for p in carry_forward(fresh, known)}
+    merged = {p.id: p for p in _keep_titled_answers(carry_forward(fresh, known), known, texts)}
     merged |= {
         p.id: replace(merged[p.id], from_all=True) for p in known if p.from_all and p.id in merged
     }
@@ -394,6 +397,30 @@ def _merged(
             owner = replace(one, label=span.label, entry=span.entry, detector=span.detector)
             merged[one.id] = one if span == span_of(one) else owner
     return merged
+
+
+def _keep_titled_answers(
+    fresh: Sequence[Proposal], known: Sequence[Proposal], texts: Mapping[str, str]
+) -> list[Proposal]:
+    """Return the fresh marks, but for those that differ only because a title is read otherwise.
+
+    Releases up to 0.7.0 asked who "Cllr Marchbanks" is. Approved copies have the officer's answer.
+    """
+    answered = {
+        (mark.item, mark.start, mark.end): mark
+        for mark in known
+        if mark.candidates and mark.detector == BY_RESOLVER and mark.state is ProposalState.ACCEPTED
+    }
+    marks = []
+    for mark in fresh:
+        earlier = answered.get((mark.item, mark.start, mark.end))
+        if earlier and mark.entry in earlier.candidates:
+            title, _words = split_name(shorten_title(texts[mark.item][mark.start : mark.end]))
+            if title and title not in FORMAL_TITLES:
+                marks.append(earlier)
+                continue
+        marks.append(mark)
+    return marks
 
 
 def _list_as_decided(review: Review, uow: UnitOfWork) -> dict[str, bool]:

@@ -59,8 +59,10 @@ class Hyphens:
             return last[:-1] + SOFT, ""
         if low in _OWN_HYPHEN or f"{low}-{lower}" in self._known:
             return last, ""
-        if first[0].isupper():  # a name, perhaps: "Owusu-Ansah", and "Okafor-led"
-            return last, "" if second[0].isupper() else "\n"
+        if first[0].isupper() and second[0].isupper():  # "Owusu-Ansah"
+            return last, ""
+        if first[0].isupper():  # "Winter-bottom" may be one name, and "NHS-funded" is none
+            return (last, "\n") if first.isupper() else (last[:-1] + SOFT, "")
         if self._usual and not {low, lower} <= self._known:
             return last[:-1] + SOFT, ""
         return last, "\n"

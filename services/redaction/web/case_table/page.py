@@ -14,7 +14,10 @@ from services.redaction.domain.case_table.rows import KEEP_REASONS, Row, RowStat
 from services.redaction.domain.case_table.terms import Owner
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.marks.pictures import PICTURE
+from services.redaction.domain.register.entries import EntryKind
 from services.redaction.domain.register_changes.rows import ROLES
+from services.redaction.handlers.deciding.case_table.changes import list_candidates
+from services.redaction.handlers.reading.detection.longer_names import is_one_question
 from services.redaction.handlers.rules.role_changes import get_entry_role
 from services.redaction.web.case_table.api import TableChangeSchema, TableConfirmationSchema
 from services.redaction.web.case_table.contents import (
@@ -217,12 +220,29 @@ def _describe_choices(desk: Desk, table: Table, row: Row, role: str) -> dict[str
         "is_person": row.category in PEOPLE,
         "everybody": list(table.name_everybody().items()),
         "asked_in": _list_asking(desk, table, row),
+        "answers_for_case": _list_answers_for_case(desk, table, row),
         "names": [(one.id, "; ".join(one.written)) for one in row.terms if one.category in PEOPLE],
         "can_split": own_label and len({one.form for one in row.terms if not one.registered}) > 1,
         "terms": [(key, "; ".join(texts)) for key, texts in forms.items()],
         "others": sorted(others.values(), key=lambda one: one[1]),
         "may_be": [others[one] for one in table.may_be.get(row.label, ()) if one in others],
     }
+
+
+def _list_answers_for_case(desk: Desk, table: Table, row: Row) -> list[tuple[str, str]]:
+    """Return the answers to "Who is this?", if one of them holds for all places of a row."""
+    if not table.rules or not row.list_unanswered():
+        return []
+    register = table.rules.register
+    people = [entry.label for entry in register.entries if entry.kind is EntryKind.PERSON]
+    names = (written for term in row.terms for written in term.written)
+    if not all(is_one_question(name, people, register) for name in names):
+        return []
+    with desk.units() as uow:
+        candidates = list_candidates(row, register, table.case.terms.labeller, uow)
+    everybody = table.name_everybody()
+    likeliest = {label: everybody.get(label, f"{label} (somebody else)") for label in candidates}
+    return list((likeliest | everybody).items())
 
 
 def _list_asking(desk: Desk, table: Table, row: Row) -> dict[str, str]:

@@ -22,6 +22,7 @@ from services.redaction.domain.marks.term_records import TermConfirmation, name_
 from services.redaction.domain.marks.workbench_records import AppliedChange
 from services.redaction.domain.names import person_labels
 from services.redaction.domain.names.labels import Labeller, without_number
+from services.redaction.domain.names.uncertain_labels import is_uncertain
 from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
 from services.redaction.domain.register.entries import EntryKind, Register
@@ -37,6 +38,7 @@ from services.redaction.handlers.deciding.undo.undoing import Undoing
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog
 from services.redaction.handlers.documents import labels
 from services.redaction.handlers.reading.detection.ambiguous_names import identify_marks
+from services.redaction.handlers.reading.detection.longer_names import is_one_question, list_reached
 from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.rules.case_table.confirmations import confirm_row
 from services.redaction.handlers.rules.case_table.following import find_marks, list_open_papers
@@ -221,6 +223,7 @@ def _identify(work: _Work, change: Change) -> None:
     uow, by, labeller = work.deciding.uow, work.by, work.case.terms.labeller
     known = {one.label for one in work.case.rows if one.category in PEOPLE}
     known |= {one.label for one in work.register.entries if one.kind is EntryKind.PERSON}
+    known.update(list_candidates(row, work.register, labeller, uow))
     if not label or label not in known:
         raise Invalid("candidate-unknown", "Choose who this is")
     names = [one for one in row.terms if one.category in PEOPLE]
@@ -228,6 +231,7 @@ def _identify(work: _Work, change: Change) -> None:
         raise Invalid("person-forms", "Choose the spellings that belong to this person")
     out = [one for term in terms for one in term.marks if one.state is not ProposalState.REJECTED]
     marks = [labels.rename_candidates(p, work.register, labeller) for _, p in find_marks(out, uow)]
+    marks += _list_also_answered(work, row, marks, label)
     identify_marks(
         [one for one in marks if label in one.candidates], {one.id: one.state for one in marks},
         label, work.register, person=by.person, uow=uow, clock=by.clock,
@@ -235,6 +239,36 @@ def _identify(work: _Work, change: Change) -> None:
     )  # fmt: skip
     for one in (one for one in marks if label not in one.candidates):
         uow.save(relabelled(one, label, by.person, by.clock.now()))
+
+
+def list_candidates(row: Row, register: Register, labeller: Labeller, uow: UnitOfWork) -> list[str]:
+    """Return the labels of whom a row's unanswered names may mean. A namesake has no row yet."""
+    marks = (mark for _group, mark in find_marks(row.list_unanswered(), uow))
+    renamed = (labels.rename_candidates(mark, register, labeller) for mark in marks)
+    return sorted({label for mark in renamed for label in mark.candidates})
+
+
+def _list_also_answered(
+    work: _Work, row: Row, marks: Sequence[Proposal], label: str
+) -> list[Proposal]:
+    """Return the marks of other rows that ask the same, such as the name with its surname first."""
+    names = [written for term in row.terms for written in term.written]
+    if not marks or not is_one_question(names[0], marks[0].candidates, work.register):
+        return []
+    words_by_group = {
+        group: next(iter(term.written))
+        for other in work.case.rows
+        if other is not row
+        for term in other.terms
+        for group in term.marks
+        if group.state is ProposalState.OPEN and is_uncertain(group.key.label)
+    }
+    labeller = work.case.terms.labeller
+    doubts = [
+        (labels.rename_candidates(mark, work.register, labeller), words_by_group[group])
+        for group, mark in find_marks(words_by_group, work.deciding.uow)
+    ]
+    return list_reached(marks[0], label, doubts, work.register)
 
 
 def _hide(work: _Work, change: Change) -> None:

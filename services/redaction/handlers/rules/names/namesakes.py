@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from services.redaction.detectors.people.everybody import ALSO_KNOWN, list_keys
 from services.redaction.detectors.registered.name_fit import Person, split_name
-from services.redaction.detectors.registered.naming import is_shared_name
+from services.redaction.detectors.registered.naming import NAME, is_shared_name
 from services.redaction.domain.case_table.terms import is_stranger
 from services.redaction.domain.detection.found_names import FileFindings
 from services.redaction.domain.detection.overlap import PEOPLE
@@ -38,7 +38,7 @@ from services.redaction.handlers.documents.by_document import (
     find_proposals,
     keep_with_case,
 )
-from services.redaction.handlers.documents.case_files import pass_over
+from services.redaction.handlers.documents.case_files import is_source, pass_over
 from services.redaction.handlers.documents.labels import open_labels, proposal_labels, with_labels
 from services.redaction.handlers.documents.register.stored_register import open_register, open_salt
 from services.redaction.handlers.documents.reviews import open_reading
@@ -235,7 +235,8 @@ class _Summary(NamedTuple):
 
     ``unmatched_words`` are of names whose label follows from the file's other names.
     ``matched_words`` are of names that have a whole label already. ``full_name_words`` are of full
-    names, which a form elsewhere may give as somebody's other name.
+    names, which a form elsewhere may give as somebody's other name. An agency's file
+    ``has_long_match`` if the register matched a name of three words or more in it.
     """
 
     file: NotedFile
@@ -244,6 +245,7 @@ class _Summary(NamedTuple):
     matched_words: set[str]
     full_name_words: set[str]
     full_names: set[tuple[str, ...]]
+    has_long_match: bool
 
 
 class _Namesakes:
@@ -280,10 +282,13 @@ class _Namesakes:
         words = summary.matched_words & self._all_words
         words |= summary.unmatched_words & self._shared_words
         words |= summary.full_name_words & self._other_name_words
-        if not words:
+        if not words and not summary.has_long_match:
             return None
         # The hash is stored, so any change to this text has every file resolved again.
         descriptions = ", ".join(self._describe(word) for word in sorted(words))
+        # Releases up to 0.7.0 took a namesake with a middle name for the registered person.
+        if summary.has_long_match:
+            descriptions += "middle names"
         digest = hmac.digest(self._salt, f"[{descriptions}]".encode(), "sha256")
         return digest.hex()[:_DIGEST_LENGTH]
 
@@ -308,11 +313,14 @@ def _summarise(file: NotedFile) -> _Summary:
     unmatched_words: set[str] = set()
     matched_words: set[str] = set()
     full_names: set[tuple[str, ...]] = set()
+    has_long_match = False
     for marks in file.marks:
         key = marks.key
         if not file.words or key.category not in PEOPLE:
             continue
         _title, words = split_name(file.words.get_words(key))
+        if key.detector == NAME and words[2:] and is_source(file.item):
+            has_long_match = True
         words_but_initials = [word for word in words if len(word) > 1]
         if len(words_but_initials) > 1:
             full_names.add(tuple(words_but_initials))
@@ -322,7 +330,9 @@ def _summarise(file: NotedFile) -> _Summary:
             matched_words.update(list_keys(words))
     people = set(_list_people(file))
     full_name_words = set(chain.from_iterable(full_names))
-    return _Summary(file, people, unmatched_words, matched_words, full_name_words, full_names)
+    return _Summary(
+        file, people, unmatched_words, matched_words, full_name_words, full_names, has_long_match
+    )
 
 
 class _ChangedName(NamedTuple):

@@ -50,20 +50,20 @@ def write_copies(*texts, entries=FAMILY, stored=None):
     [
         (
             "Victim: BRANNIGAN, Jayden Thomas\nJayden has a broken rib.",
-            "Victim: [Sibling 1]\n[Sibling 1] has a broken rib.",
+            "Victim: [Person 1 or Sibling 1?]\n[Person 1 or Sibling 1?] has a broken rib.",
         ),
-        ("Suspect: BRANNIGAN Darren Paul", "Suspect: [Father]"),
-        ("It names Ellie-Mae Louise Brannigan.", "It names [Child A]."),
+        ("Suspect: BRANNIGAN Darren Paul", "Suspect: [Father or Person 1?]"),
+        ("It names Ellie-Mae Louise Brannigan.", "It names [Child A or Person 1?]."),
         ("Ellie May was quiet.", "[Child A or Person 1?] was quiet."),
         ("Darren Jayden Brannigan came.", "[Father or Person 1?] came."),
         ("Mrs Haigh Wood left.", "[Mother] left."),
-        ("Witness: HAIGH WOOD, Stacey Marie", "Witness: [Mother]"),
+        ("Witness: HAIGH WOOD, Stacey Marie", "Witness: [Mother or Person 1?]"),
         ("Mr Haigh Wood left.", "[Person 1] left."),
         ("Jayden Brannigan Smith rang.", "[Person 1] rang."),
     ],
 )
 def test_a_registered_name_is_read_with_the_parts_that_the_register_lacks(text, copy):
-    """A middle name is theirs. Another surname, or another sex, is somebody else."""
+    """A middle name may be theirs. Another surname, or another sex, is somebody else."""
     assert write_copies(text) == [copy]
 
 
@@ -209,7 +209,7 @@ def test_a_surgery_that_is_registered_by_its_doctor_is_found_by_the_surname():
         ("Harvey J Tolland came.", "[Sibling 1] came."),
         ("Harvey Jim Tolland came.", "[Sibling 1] came."),
         ("Harvey Jmaes Tolland came.", "[Sibling 1] came."),
-        ("Harvey James Lee Tolland came.", "[Sibling 1] came."),
+        ("Harvey James Lee Tolland came.", "[Person 1 or Sibling 1?] came."),
         ("Maisie Tolland came.", "[Child A] came."),
         (
             "James Harvey Tolland is the cousin of Harvey James Tolland.",

@@ -63,7 +63,7 @@ def assert_copy(marked):
         "Name\t{Erin Wardle=Child A}\nAlso known as\t{Erin Holt=Child A}\n{Erin=Child A} was out.",
         "Child's name: {Erin Wardle=Child A}\nGender: Female\nAKA: {Erin Corbett=Child A}",
         "Surname\t{Wardle=Child A}\tFirst name(s)\t{Erin=Child A}\nGender\tFemale",
-        "Forenames: {Erin Marie=Child A}\nFamily name: {Wardle=Child A}",
+        "Forenames: {Erin Marie=Child A or Person 1?}\nFamily name: {Wardle=Child A or Person 1?}",
         "First name: {Erin=Child A}  Surname: {Wardle=Child A}",
         "Forename: {Keith=Person 1} Surname: {Platt=Person 1} Gender: Male",
         "Name: {Keith Platt=Person 1} Also known as: {Keith Reeve=Person 1}",
