@@ -26,12 +26,18 @@ def check_old_copy_closes(
     reviewer = players["reviewer"]
     with run_site(PROJECT, settings):
         case, copy, path = _find_old_copy(reviewer, given_before)
-        _add_to_register(players["redaction-officer"], case, SHOWN)
+        _add_to_register(players["redaction-officer"], case, "Detail 1", SHOWN)
 
         wait_for("the old copy to close", lambda: copy not in _list_copies(reviewer, case))
         assert reviewer.attempt("GET", path).status_code == 404
         # Losing the whole release would have passed the checks above too.
         assert _list_copies(reviewer, case)
+
+
+def register_unused_words(players: dict[str, Player], given_before: list[dict[str, Any]]) -> None:
+    """Save the register with words that no document has, so that today's detectors read them all."""
+    case, _copy, _path = _find_old_copy(players["reviewer"], given_before)
+    _add_to_register(players["redaction-officer"], case, "Detail 2", "quixotic zeppelin")
 
 
 def _find_old_copy(reviewer: Player, given_before: list[dict[str, Any]]) -> tuple[str, str, str]:
@@ -52,11 +58,11 @@ def _read_pdf(content: bytes) -> str:
     return " ".join(word for page in pages for word in page.extract_text().split())
 
 
-def _add_to_register(officer: Player, case: str, words: str) -> None:
+def _add_to_register(officer: Player, case: str, label: str, words: str) -> None:
     path = f"/redaction/api/v1/cases/{case}/register"
     in_force = officer.api("GET", path)
     register = in_force["register"]
-    register["entries"].append({"label": "Detail 1", "kind": "other", "names": [words]})
+    register["entries"].append({"label": label, "kind": "other", "names": [words]})
     officer.api("PUT", path, json={"base_version": in_force["version"], "register": register})
 
 

@@ -8,8 +8,18 @@ from pathlib import Path
 
 from services.commands.demo.stories.review_story import ReviewStory
 from tests.builders.upgrade import whole_story as whole
-from tests.builders.upgrade.closing_copy import RELEASES, check_old_copy_closes
-from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site
+from tests.builders.upgrade.closing_copy import (
+    RELEASES,
+    check_old_copy_closes,
+    register_unused_words,
+)
+from tests.builders.upgrade.releases import (
+    await_rest,
+    extract_release,
+    lockgate,
+    play_whole_story,
+    run_site,
+)
 from tests.builders.upgrade.snapshot import find_losses, read_answer
 from tests.installations import PROJECT, fresh_settings
 
@@ -76,6 +86,19 @@ class OldSite:
         assert self._read_as_guests() == self._guests_releases
         for who, path in self._bundles:
             assert read_answer(story.players[who], path) == self.answers[who, path], (who, path)
+
+    def check_new_search_changes_nothing(self) -> None:
+        """Check that today's way of writing labels closes no copy, and changes no pack or report."""
+        story = self._story
+        watched = [key for key in self.answers if key[1].endswith((RELEASES, "/pack/download"))]
+        before = {(who, path): read_answer(story.players[who], path) for who, path in watched}
+        published = story.public("reviews")
+
+        register_unused_words(story.players, self.answers["reviewer", RELEASES])
+        await_rest(PROJECT, self._settings)
+
+        whole.check_nothing_is_lost(story, before)
+        assert story.public("reviews") == published
 
     def check_old_copy_closes(self) -> None:
         """Run today's code again, and check that a change closes a copy that the release made."""

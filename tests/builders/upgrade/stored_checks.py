@@ -33,5 +33,7 @@ def check_stored_site(
             # Who spoke may have become a label, so only what they said is looked for.
             assert left_out.partition(" said that ")[2] not in bundle
         assert len(whole.download_reports(story)) == 2
+        if version == "0.7.0":  # Today's detectors rightly find more than earlier releases did.
+            site.check_new_search_changes_nothing()
     assert site.count_emails("corrected") == corrections
     site.check_old_copy_closes()

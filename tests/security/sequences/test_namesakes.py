@@ -117,7 +117,7 @@ def test_a_name_with_a_middle_name_is_one_question_for_the_case(case):
     assert "[not sure who] rang" in case.read("unanswered", "father")
 
     row = case.find_row("Owen John Doyle")["id"]
-    page = f"/cases/{case.id}/table?row={row}"
+    page = f"/cases/{case.id}/people?row={row}"
     shown = case.exchange.visit("redaction", case.make_id("officer"), page).text
     assert "Person 1 (somebody else)" in shown
     case.send_row("officer", "identify", "Owen John Doyle", person="Person 1")

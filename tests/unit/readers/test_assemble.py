@@ -196,6 +196,8 @@ def test_columns_are_in_order_and_shuffled_lines_are_not():
     [
         (["Smith-", "Jones"], "Smith-Jones"),
         (["Seen for pre-", "and post-natal"], "Seen for pre-\nand post-natal"),
+        (["Mrs Winter-", "bottom"], "Mrs Winter\u00adbottom"),
+        (["An NHS-", "funded bed"], "An NHS-\nfunded bed"),
         (["follow-", "up"], "follow-up"),
         (["A paediatrician, a paediatri-", "cian"], "A paediatrician, a paediatri\u00adcian"),
         (
@@ -204,7 +206,7 @@ def test_columns_are_in_order_and_shuffled_lines_are_not():
         ),
         (
             ["She saw a consul-", "tant at the hos-", "pital for an Okafor-", "led plan"],
-            "She saw a consul\u00adtant at the hos\u00adpital for an Okafor-\nled plan",
+            "She saw a consul\u00adtant at the hos\u00adpital for an Okafor\u00adled plan",
         ),
         (["Amelia, DOB-", "14/03/2019"], "Amelia, DOB-\n14/03/2019"),
     ],

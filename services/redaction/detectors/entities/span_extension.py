@@ -295,10 +295,24 @@ def _longer(text: str, span: Span) -> Span:
         return span
     if span.end - span.start == 1 and ordinary(after.group(2).lower()):
         return span  # somebody signs with a letter, and a sentence begins
+    if _is_second_surname(text, span, after):
+        return moved(span, span.start, after.end())
     last = text[span.start : span.end].rsplit(maxsplit=1)[-1].rstrip(".").lower()
     if len(last) == 1 or last in PARTICLES or after.group(1) or _wrapped(text, span, after):
         return moved(span, span.start, after.end())
     return span
+
+
+_NAME_FIELD = re.compile(r"(?i)name: +\Z")
+_ENDS_ANSWER = re.compile(r" *(?:\n|\Z)|  ")
+
+
+def _is_second_surname(text: str, span: Span, after: re.Match[str]) -> bool:
+    """Whether a form's answer to "Name:" goes on with one word on the next line."""
+    is_answer = _NAME_FIELD.search(text, max(0, span.start - 12), span.start)
+    word = after.group(2).lower()
+    is_surname = word in WORD_NAMES and word not in GIVEN_NAMES and word not in heads.ROLE_NOUNS
+    return bool(is_answer and is_surname and _ENDS_ANSWER.match(text, after.end()))
 
 
 def _wrapped(text: str, span: Span, after: re.Match[str]) -> bool:

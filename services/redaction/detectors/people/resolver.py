@@ -53,7 +53,7 @@ def resolve_mentions(
     present = set(filter(None, sure))
     beside = {(one.sentence, who) for one, who in zip(mentions, sure, strict=True)}
     as_typed = _list_names_as_typed(mentions, fits)
-    namesakes = _list_namesakes(mentions, sure, everybody)
+    namesakes = _list_namesakes(mentions, fits, everybody)
     last: dict[Person, Mention] = {}
     doubted: dict[Person, Mention | None] = {}  # the namesake whom the ``last`` name may mean
     for mention, its, only in zip(mentions, fits, sure, strict=True):
@@ -89,15 +89,17 @@ def resolve_mentions(
 
 
 def _list_namesakes(
-    mentions: Sequence[Mention], sure: Sequence[Person | None], everybody: Everybody
+    mentions: Sequence[Mention], fits: Sequence[_Fits], everybody: Everybody
 ) -> dict[Person, list[Mention]]:
-    """Return, by registered person, the full names that fit only them but may be a relative's."""
+    """Return, by registered person, the full names that fit them but may be a relative's."""
     namesakes = defaultdict(list)
-    for mention, person in zip(mentions, sure, strict=True):
-        if not person or not person.entry or not mention.is_full:
+    for mention, fitting in zip(mentions, fits, strict=True):
+        # "Her grandfather" puts no doubt on the father if the register has the grandfather too.
+        if not mention.is_full or (len(fitting) > 1 and _select_by_cue(mention, fitting)):
             continue
-        if everybody.may_be_namesake(mention, person) or _is_other_kin(mention, person):
-            namesakes[person].append(mention)
+        for person in fitting:
+            if everybody.may_be_namesake(mention, person) or _is_other_kin(mention, person):
+                namesakes[person].append(mention)
     return namesakes
 
 

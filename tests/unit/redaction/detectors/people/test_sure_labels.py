@@ -63,6 +63,8 @@ def test_a_name_or_a_kinship_that_does_not_fit_its_entry_is_in_doubt(text, copy)
         ("DC Tunde Amadi", "Officer 1"),
         ("DCI AMADI", "Officer 1"),
         ("Detective Sergeant Amadi", "Officer 1"),
+        ("Nurse Philippa Oakshott", "Chair"),
+        ("Doctor Oakshott", "Chair"),
         ("Sgt Colin Rudkin", "Father"),
     ],
 )
@@ -85,6 +87,7 @@ def test_a_word_between_two_names_of_one_person_stays(word):
             "Mrs Winter-\nbottom heard it. Mrs Winterbottom rang.",
             "[Person 1] heard it. [Person 1] rang.",
         ),
+        ("Name: Colin Rudkin\nPrice\nSchool: none", f"Name: {DOUBT}\nSchool: none"),
         ("It was a Rudkin-\nled plan.", "It was a [Child A or Father?]-\nled plan."),
         (
             "He is Declan O'Mahony.\n\nthe lodger is here and so is o'mahony",
