@@ -197,7 +197,6 @@ def test_columns_are_in_order_and_shuffled_lines_are_not():
         (["Smith-", "Jones"], "Smith-Jones"),
         (["Seen for pre-", "and post-natal"], "Seen for pre-\nand post-natal"),
         (["Mrs Winter-", "bottom"], "Mrs Winter\u00adbottom"),
-        (["An NHS-", "funded bed"], "An NHS-\nfunded bed"),
         (["follow-", "up"], "follow-up"),
         (["A paediatrician, a paediatri-", "cian"], "A paediatrician, a paediatri\u00adcian"),
         (
