@@ -143,7 +143,7 @@ def test_a_stored_namesake_with_the_fathers_label_becomes_a_question(case, monke
     with monkeypatch.context() as earlier:
         earlier.setattr(Person, "may_be_namesake", lambda *_: False)
         earlier.setattr(
-            namesakes, "_summarise", lambda file: summarise(file)._replace(has_long_match=False)
+            namesakes, "_summarise", lambda file: summarise(file)._replace(long_matches=set())
         )
         case.upload("note", "Owen John Doyle has a conviction.")
         case.share("note", "father")

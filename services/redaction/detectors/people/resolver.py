@@ -53,7 +53,7 @@ def resolve_mentions(
     present = set(filter(None, sure))
     beside = {(one.sentence, who) for one, who in zip(mentions, sure, strict=True)}
     as_typed = _list_names_as_typed(mentions, fits)
-    namesakes = _list_namesakes(mentions, fits, everybody)
+    namesakes = _Namesakes(mentions, fits, everybody)
     last: dict[Person, Mention] = {}
     doubted: dict[Person, Mention | None] = {}  # the namesake whom the ``last`` name may mean
     for mention, its, only in zip(mentions, fits, sure, strict=True):
@@ -74,7 +74,7 @@ def resolve_mentions(
             left = alike
         else:
             left = _weigh(its, recent, present)
-        namesake = _find_namesake(mention, left, namesakes, {who: doubted[who] for who in recent})
+        namesake = namesakes.find(mention, left, {who: doubted[who] for who in recent})
         if only and mention.is_full:
             last[only] = mention
             doubted[only] = namesake
@@ -88,41 +88,43 @@ def resolve_mentions(
         yield Candidates(tuple(left), is_unlikely or is_second or bool(namesake), namesake)
 
 
-def _list_namesakes(
-    mentions: Sequence[Mention], fits: Sequence[_Fits], everybody: Everybody
-) -> dict[Person, list[Mention]]:
-    """Return, by registered person, the full names that fit them but may be a relative's."""
-    namesakes = defaultdict(list)
-    for mention, fitting in zip(mentions, fits, strict=True):
-        # "Her grandfather" puts no doubt on the father if the register has the grandfather too.
-        if not mention.is_full or (len(fitting) > 1 and _select_by_cue(mention, fitting)):
-            continue
-        for person in fitting:
-            if everybody.may_be_namesake(mention, person) or _is_other_kin(mention, person):
-                namesakes[person].append(mention)
-    return namesakes
+class _Namesakes:
+    """The full names of one text that fit a registered person, but may be a relative's."""
 
+    def __init__(
+        self, mentions: Sequence[Mention], fits: Sequence[_Fits], everybody: Everybody
+    ) -> None:
+        self._doubted: set[tuple[Person, Mention]] = set()
+        self._by_name: dict[Person, dict[tuple[str, ...], Mention]] = defaultdict(dict)
+        for mention, fitting in zip(mentions, fits, strict=True):
+            # "Her grandfather" puts no doubt on the father if the register has the grandfather too.
+            if not mention.is_full or (len(fitting) > 1 and _select_by_cue(mention, fitting)):
+                continue
+            for person in fitting:
+                if everybody.may_be_namesake(mention, person) or _is_other_kin(mention, person):
+                    self._doubted.add((person, mention))
+                    self._by_name[person].setdefault(mention.words, mention)
 
-def _find_namesake(
-    mention: Mention,
-    people: Sequence[Person],
-    namesakes: Mapping[Person, Sequence[Mention]],
-    just_named: Mapping[Person, Mention | None],
-) -> Mention | None:
-    """Return the mention of a namesake whom a name may mean as well as one of ``people``."""
-    for person in people:
-        others = namesakes.get(person, ())
-        if mention in others:
-            return mention
-        if mention.kin in person.cues:
-            continue
-        if mention.is_full:
-            others = [other for other in others if other.words == mention.words]
-        elif person in just_named:
-            others = [other for other in others if other == just_named[person]]
-        if others:
-            return others[0]
-    return None
+    def find(
+        self,
+        mention: Mention,
+        people: Sequence[Person],
+        just_named: Mapping[Person, Mention | None],
+    ) -> Mention | None:
+        """Return the mention of a namesake whom a name may mean as well as one of ``people``."""
+        for person in filter(self._by_name.__contains__, people):
+            names = self._by_name[person]
+            if (person, mention) in self._doubted:
+                return mention
+            if mention.kin in person.cues:
+                continue
+            if mention.is_full:
+                namesake = names.get(mention.words)
+            else:
+                namesake = just_named.get(person, next(iter(names.values())))
+            if namesake:
+                return namesake
+        return None
 
 
 def _list_names_as_typed(

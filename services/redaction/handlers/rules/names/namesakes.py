@@ -13,7 +13,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from services.redaction.detectors.people.everybody import ALSO_KNOWN, list_keys
-from services.redaction.detectors.registered.name_fit import Person, split_name
+from services.redaction.detectors.registered.name_fit import Person, describe_entry, split_name
 from services.redaction.detectors.registered.naming import NAME, is_shared_name
 from services.redaction.domain.case_table.terms import is_stranger
 from services.redaction.domain.detection.found_names import FileFindings
@@ -53,6 +53,8 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 
 _DIGEST_LENGTH = 32  # hexadecimal characters
+_LONG_MATCHES_SEEN = "+"
+"""Begins the hash once a file's long names were checked. Releases up to 0.7.0 checked none."""
 _OUTDATED = "outdated"
 """Stands for the hash of a file's namesakes. It equals no real hash, so the file is due again."""
 
@@ -164,13 +166,21 @@ def follow_namesakes(case: str, uow: UnitOfWork, vault: Vault) -> bool:
         if summary is None:
             continue
         digest = namesakes.hash_for(summary)
-        if digest == stored_digest:
+        to_store = _LONG_MATCHES_SEEN + (digest or "")[1:] if summary.long_matches else digest
+        if to_store == stored_digest:
             continue
         with pass_over(summary.file.item):
-            if _resolve_again(summary.file.item, load_register(), uow, vault):
+            is_due = digest != stored_digest or _may_have_namesake(summary, load_register())
+            if is_due and _resolve_again(summary.file.item, load_register(), uow, vault):
                 has_changed = True
-            uow.save(replace(uow.get(FileFindings, item_id), namesakes=digest))
+            uow.save(replace(uow.get(FileFindings, item_id), namesakes=to_store))
     return has_changed
+
+
+def _may_have_namesake(summary: _Summary, register: Register) -> bool:
+    """Return whether a name with a word that the register lacks has a registered person's label."""
+    matches = ((register.entry(label), words) for label, words in summary.long_matches)
+    return any(entry and describe_entry(entry).may_be_namesake(words) for entry, words in matches)
 
 
 def note_longer_names(review: Review, uow: UnitOfWork, vault: Vault) -> None:
@@ -235,8 +245,8 @@ class _Summary(NamedTuple):
 
     ``unmatched_words`` are of names whose label follows from the file's other names.
     ``matched_words`` are of names that have a whole label already. ``full_name_words`` are of full
-    names, which a form elsewhere may give as somebody's other name. An agency's file
-    ``has_long_match`` if the register matched a name of three words or more in it.
+    names, which a form elsewhere may give as somebody's other name. ``long_matches`` are the
+    label and words of each name of three words or more that the register matched in a record.
     """
 
     file: NotedFile
@@ -245,7 +255,7 @@ class _Summary(NamedTuple):
     matched_words: set[str]
     full_name_words: set[str]
     full_names: set[tuple[str, ...]]
-    has_long_match: bool
+    long_matches: set[tuple[str, tuple[str, ...]]]
 
 
 class _Namesakes:
@@ -282,13 +292,10 @@ class _Namesakes:
         words = summary.matched_words & self._all_words
         words |= summary.unmatched_words & self._shared_words
         words |= summary.full_name_words & self._other_name_words
-        if not words and not summary.has_long_match:
+        if not words:
             return None
         # The hash is stored, so any change to this text has every file resolved again.
         descriptions = ", ".join(self._describe(word) for word in sorted(words))
-        # Releases up to 0.7.0 took a namesake with a middle name for the registered person.
-        if summary.has_long_match:
-            descriptions += "middle names"
         digest = hmac.digest(self._salt, f"[{descriptions}]".encode(), "sha256")
         return digest.hex()[:_DIGEST_LENGTH]
 
@@ -313,14 +320,14 @@ def _summarise(file: NotedFile) -> _Summary:
     unmatched_words: set[str] = set()
     matched_words: set[str] = set()
     full_names: set[tuple[str, ...]] = set()
-    has_long_match = False
+    long_matches = set()
     for marks in file.marks:
         key = marks.key
         if not file.words or key.category not in PEOPLE:
             continue
         _title, words = split_name(file.words.get_words(key))
         if key.detector == NAME and words[2:] and is_source(file.item):
-            has_long_match = True
+            long_matches.add((key.label, words))
         words_but_initials = [word for word in words if len(word) > 1]
         if len(words_but_initials) > 1:
             full_names.add(tuple(words_but_initials))
@@ -331,7 +338,7 @@ def _summarise(file: NotedFile) -> _Summary:
     people = set(_list_people(file))
     full_name_words = set(chain.from_iterable(full_names))
     return _Summary(
-        file, people, unmatched_words, matched_words, full_name_words, full_names, has_long_match
+        file, people, unmatched_words, matched_words, full_name_words, full_names, long_matches
     )
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.unit.redaction.detectors.people.test_one_reading_of_a_name import write_copies
+from tests.builders.detectors.labelled_copies import write_copies
 
 ENTRIES = [
     {"label": label, "kind": "person", "role": role, "names": names}
