@@ -7,7 +7,7 @@ fit two people alike, whoever was named last.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from services.redaction.detectors.ner.words import is_given_name
@@ -23,14 +23,20 @@ _OUTSIDE = cues.FAR_KIN.difference({"boyfriend", "girlfriend", "fiance", "fiance
     {"grandson", "granddaughter", "grandchild", "niece", "nephew"}
 ) | {"lodger", "neighbour", "landlord", "babysitter"}
 """What the household's own people are seldom called."""
+_SEXED_OUTSIDE = _OUTSIDE & (cues.FEMALE_KIN | cues.MALE_KIN)  # a "grandparent" may be a nan
+_YOUNG = frozenset({"child", "baby", "sibling"})
 _Fits = dict[Person, Fit]
 
 
 class Candidates(NamedTuple):
-    """The ``people`` whom a name may mean, and whether it may be ``another`` who is on no list."""
+    """The ``people`` whom a name may mean, and whether it may be ``another`` who is on no list.
+
+    If that is a relative of the same name, ``namesake`` is the mention that tells of them.
+    """
 
     people: tuple[Person, ...]
     another: bool = False
+    namesake: Mention | None = None
 
 
 def resolve_mentions(
@@ -47,7 +53,9 @@ def resolve_mentions(
     present = set(filter(None, sure))
     beside = {(one.sentence, who) for one, who in zip(mentions, sure, strict=True)}
     as_typed = _list_names_as_typed(mentions, fits)
+    namesakes = _Namesakes(mentions, fits, everybody)
     last: dict[Person, Mention] = {}
+    doubted: dict[Person, Mention | None] = {}  # the namesake whom the ``last`` name may mean
     for mention, its, only in zip(mentions, fits, sure, strict=True):
         recent = {
             one
@@ -66,8 +74,10 @@ def resolve_mentions(
             left = alike
         else:
             left = _weigh(its, recent, present)
+        namesake = namesakes.find(mention, left, {who: doubted[who] for who in recent})
         if only and mention.is_full:
             last[only] = mention
+            doubted[only] = namesake
         is_unlikely = all(_is_unlikely(mention, one, its[one]) for one in left)
         # One sentence that has the same names in two orders speaks of two people.
         is_second = (
@@ -75,7 +85,46 @@ def resolve_mentions(
             and its[only] is not Fit.TYPED
             and (mention.sentence, only, frozenset(list_pieces(mention.words))) in as_typed
         )
-        yield Candidates(tuple(left), is_unlikely or is_second)
+        yield Candidates(tuple(left), is_unlikely or is_second or bool(namesake), namesake)
+
+
+class _Namesakes:
+    """The full names of one text that fit a registered person, but may be a relative's."""
+
+    def __init__(
+        self, mentions: Sequence[Mention], fits: Sequence[_Fits], everybody: Everybody
+    ) -> None:
+        self._doubted: set[tuple[Person, Mention]] = set()
+        self._by_name: dict[Person, dict[tuple[str, ...], Mention]] = defaultdict(dict)
+        for mention, fitting in zip(mentions, fits, strict=True):
+            # "Her grandfather" puts no doubt on the father if the register has the grandfather too.
+            if not mention.is_full or (len(fitting) > 1 and _select_by_cue(mention, fitting)):
+                continue
+            for person in fitting:
+                if everybody.may_be_namesake(mention, person) or _is_other_kin(mention, person):
+                    self._doubted.add((person, mention))
+                    self._by_name[person].setdefault(mention.words, mention)
+
+    def find(
+        self,
+        mention: Mention,
+        people: Sequence[Person],
+        just_named: Mapping[Person, Mention | None],
+    ) -> Mention | None:
+        """Return the mention of a namesake whom a name may mean as well as one of ``people``."""
+        for person in filter(self._by_name.__contains__, people):
+            names = self._by_name[person]
+            if (person, mention) in self._doubted:
+                return mention
+            if mention.kin in person.cues:
+                continue
+            if mention.is_full:
+                namesake = names.get(mention.words)
+            else:
+                namesake = just_named.get(person, next(iter(names.values())))
+            if namesake:
+                return namesake
+        return None
 
 
 def _list_names_as_typed(
@@ -189,7 +238,18 @@ def _is_unlikely(mention: Mention, person: Person, fit: Fit) -> bool:
     if mention.kin in person.cues:
         return False
     has_post = mention.post and not person.post and mention.title not in person.cues
-    is_outsider = mention.kin in _OUTSIDE and person.is_household
-    return fit is Fit.POSSIBLE or (
-        not mention.is_full and bool((person.entry and has_post) or is_outsider)
-    )
+    is_colleague = bool(person.entry and has_post) and not mention.is_full
+    return fit is Fit.POSSIBLE or is_colleague or _is_other_kin(mention, person)
+
+
+def _is_other_kin(mention: Mention, person: Person) -> bool:
+    """Whether a word of kinship does not fit an entry. A father may well be somebody's brother."""
+    kin = mention.kin
+    if not person.entry or not kin or kin in person.cues:
+        return False
+    is_other_sex = kin in {"m": cues.FEMALE_KIN, "f": cues.MALE_KIN}.get(person.sex, ())
+    is_too_young = kin in cues.PARENTS and not _YOUNG.isdisjoint(person.cues)
+    if (is_other_sex or is_too_young) and not mention.follows_word:
+        return True
+    is_other_relative = kin in cues.FAR_KIN and not _SEXED_OUTSIDE.isdisjoint(person.cues)
+    return kin in _OUTSIDE and (person.is_household or is_other_relative)

@@ -13,8 +13,8 @@ from itertools import chain
 from typing import NamedTuple
 
 from services.redaction.detectors.people.everybody import ALSO_KNOWN, list_keys
-from services.redaction.detectors.registered.name_fit import Person, split_name
-from services.redaction.detectors.registered.naming import is_shared_name
+from services.redaction.detectors.registered.name_fit import Person, describe_entry, split_name
+from services.redaction.detectors.registered.naming import NAME, is_shared_name
 from services.redaction.domain.case_table.terms import is_stranger
 from services.redaction.domain.detection.found_names import FileFindings
 from services.redaction.domain.detection.overlap import PEOPLE
@@ -38,7 +38,7 @@ from services.redaction.handlers.documents.by_document import (
     find_proposals,
     keep_with_case,
 )
-from services.redaction.handlers.documents.case_files import pass_over
+from services.redaction.handlers.documents.case_files import is_source, pass_over
 from services.redaction.handlers.documents.labels import open_labels, proposal_labels, with_labels
 from services.redaction.handlers.documents.register.stored_register import open_register, open_salt
 from services.redaction.handlers.documents.reviews import open_reading
@@ -53,6 +53,8 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 
 _DIGEST_LENGTH = 32  # hexadecimal characters
+_LONG_MATCHES_SEEN = "+"
+"""Begins the hash once a file's long names were checked. Releases up to 0.7.0 checked none."""
 _OUTDATED = "outdated"
 """Stands for the hash of a file's namesakes. It equals no real hash, so the file is due again."""
 
@@ -164,13 +166,21 @@ def follow_namesakes(case: str, uow: UnitOfWork, vault: Vault) -> bool:
         if summary is None:
             continue
         digest = namesakes.hash_for(summary)
-        if digest == stored_digest:
+        to_store = _LONG_MATCHES_SEEN + (digest or "")[1:] if summary.long_matches else digest
+        if to_store == stored_digest:
             continue
         with pass_over(summary.file.item):
-            if _resolve_again(summary.file.item, load_register(), uow, vault):
+            is_due = digest != stored_digest or _may_have_namesake(summary, load_register())
+            if is_due and _resolve_again(summary.file.item, load_register(), uow, vault):
                 has_changed = True
-            uow.save(replace(uow.get(FileFindings, item_id), namesakes=digest))
+            uow.save(replace(uow.get(FileFindings, item_id), namesakes=to_store))
     return has_changed
+
+
+def _may_have_namesake(summary: _Summary, register: Register) -> bool:
+    """Return whether a name with a word that the register lacks has a registered person's label."""
+    matches = ((register.entry(label), words) for label, words in summary.long_matches)
+    return any(entry and describe_entry(entry).may_be_namesake(words) for entry, words in matches)
 
 
 def note_longer_names(review: Review, uow: UnitOfWork, vault: Vault) -> None:
@@ -235,7 +245,8 @@ class _Summary(NamedTuple):
 
     ``unmatched_words`` are of names whose label follows from the file's other names.
     ``matched_words`` are of names that have a whole label already. ``full_name_words`` are of full
-    names, which a form elsewhere may give as somebody's other name.
+    names, which a form elsewhere may give as somebody's other name. ``long_matches`` are the
+    label and words of each name of three words or more that the register matched in a record.
     """
 
     file: NotedFile
@@ -244,6 +255,7 @@ class _Summary(NamedTuple):
     matched_words: set[str]
     full_name_words: set[str]
     full_names: set[tuple[str, ...]]
+    long_matches: set[tuple[str, tuple[str, ...]]]
 
 
 class _Namesakes:
@@ -308,11 +320,14 @@ def _summarise(file: NotedFile) -> _Summary:
     unmatched_words: set[str] = set()
     matched_words: set[str] = set()
     full_names: set[tuple[str, ...]] = set()
+    long_matches = set()
     for marks in file.marks:
         key = marks.key
         if not file.words or key.category not in PEOPLE:
             continue
         _title, words = split_name(file.words.get_words(key))
+        if key.detector == NAME and words[2:] and is_source(file.item):
+            long_matches.add((key.label, words))
         words_but_initials = [word for word in words if len(word) > 1]
         if len(words_but_initials) > 1:
             full_names.add(tuple(words_but_initials))
@@ -322,7 +337,9 @@ def _summarise(file: NotedFile) -> _Summary:
             matched_words.update(list_keys(words))
     people = set(_list_people(file))
     full_name_words = set(chain.from_iterable(full_names))
-    return _Summary(file, people, unmatched_words, matched_words, full_name_words, full_names)
+    return _Summary(
+        file, people, unmatched_words, matched_words, full_name_words, full_names, long_matches
+    )
 
 
 class _ChangedName(NamedTuple):
