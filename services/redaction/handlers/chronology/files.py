@@ -272,6 +272,9 @@ def _file(
         keyed = (
             with_keys_of(rows, lines, was, its_lines) if rows.rows else replace(was, taken_in=())
         )
+    elif equal := _find_equal_file(review, lines, len(rows.rows), workshop):
+        # A reader has each row once, from either file, and her notes go by its key.
+        keyed = with_keys_of(rows, lines, open_rows(equal, vault), lines)
     file = ChronologyFile(
         id=item.id,
         document=item.document,
@@ -288,6 +291,22 @@ def _file(
     )
     vault.seal(file.object, lines_context(file), [Copy(lines).to_bytes()], MERGER)
     return file
+
+
+def _find_equal_file(
+    review: Review, lines: Sequence[Line], row_count: int, workshop: Workshop
+) -> ChronologyFile | None:
+    """Return a file with the same lines that the agency has sent before."""
+    with workshop.units() as uow:
+        as_long = uow.find(ChronologyFile, case=review.case, agency=review.agency, rows=row_count)
+        in_force = {file.id for file in current_files(review.case, uow)} if as_long else set()
+    cells = [tuple(line.cells) for line in lines]
+    for file in as_long:
+        if row_count and file.id in in_force:
+            other_lines = open_lines(file, workshop.vault, MERGER)
+            if [tuple(line.cells) for line in other_lines] == cells:
+                return file
+    return None
 
 
 def _count_messages(lines: Sequence[Line]) -> int:

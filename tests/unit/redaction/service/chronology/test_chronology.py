@@ -542,3 +542,17 @@ def test_leaving_one_file_out_keeps_the_rows_of_another_with_its_headings(case, 
     assert len(case.rows(MANAGER)) == len(POLICE)
     case.confirm("doc-2")
     assert len(case.rows(MANAGER)) == len(POLICE) + len(HEALTH)
+
+
+def test_a_note_stays_on_its_row_when_one_of_two_equal_files_goes(case):
+    """The row that she reads then comes from the other file."""
+    for document in ("doc-1", "doc-2"):
+        case.send(document, POLICE, "police")
+    case.confirm("doc-1")
+    for document in ("doc-1", "doc-2"):
+        case.share(document)
+    body = {"key": case.rows(REVIEWER)[0]["key"], "episode": 1, "note": "Ask about this"}
+    assert case.ask(REVIEWER, "PUT", f"{API}/marks", json=body).status_code == 204
+    case.confirm("doc-1", **{"table-1": "no"})
+    first, *_ = case.rows(REVIEWER)
+    assert (first["episode"], first["note"]) == (1, "Ask about this")
