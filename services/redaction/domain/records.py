@@ -104,6 +104,8 @@ class CaseRegister:
     """The code of the error that keeps the case from being converted."""
     telling_labels: str | None = None
     """A keyed hash of the register's labels that hold words which the case hides, if any do."""
+    earlier_objects: tuple[str, ...] | None = None
+    """The objects of the versions before this one, oldest first. Up to 0.7.0, none were noted."""
 
     @property
     def is_converted(self) -> bool:

@@ -39,7 +39,7 @@ _LIST_GOES_ON = re.compile(r", [A-Z][a-z]| and | & |['\u2019]s")
 _SURNAMES = re.compile(r"(?i)\b(?:sur|last ?|family )name\b")
 _ENDS_CELL = re.compile(r"[\t\n]|\Z")
 _ENDS_ENTRY = re.compile(r"[;.\t\n]|,? [(\d-]|\Z")
-_LINE_NUMBER = re.compile(r" *\n\s*(\d{1,4})\.?\s+")
+LINE_NUMBER = re.compile(r" *\n\s*(\d{1,4})\.?\s+")
 _NUMBERED_PROSE = re.compile(r" *(\d{1,4})\.?\s.*\b[a-z]+,? ")
 _MAIL_ADDRESS = re.compile(r"(?: \([^()\n]*\))?(\"?) ?<([^<>@\s]+)@")
 
@@ -240,7 +240,7 @@ def _join_halves(text: str, found: list[Mention]) -> list[Mention]:
 
 def _is_cut_by_line_number(text: str, given: Mention, surname: Mention) -> bool:
     """Return whether a sentence has a first name on one numbered line and a surname on the next."""
-    number = _LINE_NUMBER.fullmatch(text, given.span.end, surname.span.start)
+    number = LINE_NUMBER.fullmatch(text, given.span.end, surname.span.start)
     if not number or surname.title or {len(given.words), len(surname.words)} != {1}:
         return False
     line_start = text.rfind("\n", 0, given.span.start) + 1

@@ -193,7 +193,9 @@ def _search_document(
         marks += [mark for mark in stored if not changed.touches(mark.start, mark.end)]
         marks += gained
     if has_other_matches:
-        found = _Found(list(items), texts, marks, after.register, spots=[], findings=[])
+        found = _Found(
+            list(items), texts, marks, after.register, before.register, spots=[], findings=[]
+        )
         _propose_again(review, (), found, after.version, dry.uow, dry.vault)
 
 

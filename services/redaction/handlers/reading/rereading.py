@@ -7,14 +7,10 @@ stay, and count as approved under the new register.
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cache, partial
 
-from services.redaction.detectors.registered.name_fit import split_name
-from services.redaction.detectors.registered.titled import shorten_title
-from services.redaction.detectors.word_lists.cues import FORMAL_TITLES
 from services.redaction.domain.detection.found_names import BY_CASE, FileFindings
 from services.redaction.domain.detection.overlap import PEOPLE
-from services.redaction.domain.detection.taken_names import keep_longer_marks, keep_names_in_pieces
-from services.redaction.domain.detection.taken_numbers import drop_marks_in_taken_numbers
 from services.redaction.domain.marks.decisions import carry_forward, is_open_day, span_of
 from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.names.person_labels import owned
@@ -36,13 +32,15 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.register_changes.former_entries import unregister_unmatched
+from services.redaction.domain.register_changes.standing_marks import keep_standing_marks
 from services.redaction.domain.second_reading.records import Why
-from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, SPREAD, Detect
+from services.redaction.domain.spans import BY_HAND, SPREAD, Detect
 from services.redaction.handlers.documents.case_files import is_source
 from services.redaction.handlers.documents.copies.withdrawals import SHOWS_LESS
 from services.redaction.handlers.documents.register.searching import announce_searched
 from services.redaction.handlers.documents.register.stored_register import (
     CaseSecrets,
+    open_earlier,
     open_register,
 )
 from services.redaction.handlers.documents.reviews import (
@@ -90,6 +88,8 @@ class _Found:
     texts: dict[str, str]
     proposals: list[Proposal]
     register: Register
+    earlier: Register
+    """The register for which it was searched before."""
     spots: list[Spot]
     findings: list[FileFindings]
 
@@ -129,11 +129,14 @@ def read_again(
     index_key = open_index_key(event.case, units, vault) if stale else b""
     stale = [one for one in stale if index_key or not any(map(is_source, items[one.id]))]
 
+    open_version = cache(partial(open_earlier, record, vault=vault, actor=READER))
+
     def search(review: Review) -> None:
         # A twin of a wrong child's file is searched when the manager releases it.
         open_items = [item for item in items[review.id] if item.id not in twin_items]
         find = choose_detection(detect, review, units, vault)
-        found = _search_again(open_items, secrets, vault, find, verifier, index_key)
+        earlier = open_version(review.register_version)
+        found = _search_again(open_items, secrets, earlier, vault, find, verifier, index_key)
         changed = [item for item in found.items if item not in items[review.id]]
         left = any(item.reason == _PASSING for item in found.items)
         version = review.register_version if left else record.version
@@ -195,6 +198,7 @@ def _has_other_twins(review: Review, twins_before: set[str], uow: UnitOfWork) ->
 def _search_again(
     items: Sequence[Item],
     secrets: CaseSecrets,
+    earlier: Register,
     vault: Vault,
     detect: Detect,
     verifier: VerifierReadings | None,
@@ -233,7 +237,7 @@ def _search_again(
                 raise
             now = replace(item, state="quarantined", reason=_PASSING)
         looked_at.append(now)
-    return _Found(looked_at, texts, fresh, secrets.register, spots, findings)
+    return _Found(looked_at, texts, fresh, secrets.register, earlier, spots, findings)
 
 
 def _search_verifiers(
@@ -276,6 +280,7 @@ def _propose_again(
         uow.save(item)
     known = current_proposals(review, uow)
     fresh = identify_proposals(found.proposals, found.texts, found.register, uow, vault)
+    fresh = keep_standing_marks(fresh, known, found.texts, found.register, found.earlier)
     merge = _add_missed if only_adds else _merged
     merged = merge(fresh, known, found.texts, found.register)
     spotted = {one.item for one in add_new_spots(found.spots, uow)}
@@ -354,10 +359,8 @@ def _merged(
     Words that have left the register stay out, under a label of the case's own.
     ``texts`` are those of the files that were searched, by id.
     """
-    fresh = keep_longer_marks(fresh, known)
     known = unregister_unmatched(known, fresh, texts, register)
-    fresh = keep_names_in_pieces(drop_marks_in_taken_numbers(fresh, known), known)
-    merged = {p.id: p for p in _keep_titled_answers(carry_forward(fresh, known), known, texts)}
+    merged = {p.id: p for p in carry_forward(fresh, known)}
     merged |= {
         p.id: replace(merged[p.id], from_all=True) for p in known if p.from_all and p.id in merged
     }
@@ -398,30 +401,6 @@ def _merged(
             owner = replace(one, label=span.label, entry=span.entry, detector=span.detector)
             merged[one.id] = one if span == span_of(one) else owner
     return merged
-
-
-def _keep_titled_answers(
-    fresh: Sequence[Proposal], known: Sequence[Proposal], texts: Mapping[str, str]
-) -> list[Proposal]:
-    """Return the fresh marks, but for those that differ only because a title is read otherwise.
-
-    Releases up to 0.7.0 asked who "Cllr Marchbanks" is. Approved copies have the officer's answer.
-    """
-    answered = {
-        (mark.item, mark.start, mark.end): mark
-        for mark in known
-        if mark.candidates and mark.detector == BY_RESOLVER and mark.state is ProposalState.ACCEPTED
-    }
-    marks = []
-    for mark in fresh:
-        earlier = answered.get((mark.item, mark.start, mark.end))
-        if earlier and mark.entry in earlier.candidates:
-            title, _words = split_name(shorten_title(texts[mark.item][mark.start : mark.end]))
-            if title and title not in FORMAL_TITLES:
-                marks.append(earlier)
-                continue
-        marks.append(mark)
-    return marks
 
 
 def _list_as_decided(review: Review, uow: UnitOfWork) -> dict[str, bool]:

@@ -71,6 +71,15 @@ def open_stored(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets
     return CaseSecrets(register, record.version, salt)
 
 
+def open_earlier(record: CaseRegister, version: int, vault: Vault, actor: Actor) -> Register:
+    """Return an earlier version of the register, or an empty one if its object was not noted."""
+    objects = record.earlier_objects or ()
+    index = len(objects) - (record.version - version)
+    if not 0 <= index < len(objects):
+        return Register(case=record.id)
+    return load_register(vault.read(objects[index], context(record.id, version), actor))
+
+
 def _open_linked_incidents(record: CaseRegister, vault: Vault) -> dict[str, date]:
     """Return the incident day of each case that a national review links, by the case's id."""
     if not record.sealed_linked_incidents:

@@ -431,6 +431,7 @@ def _plan_version(
         record,
         version=version,
         object=register_object(case, version, before.salt, text),
+        earlier_objects=(*(record.earlier_objects or ()), record.object) if record.version else (),
         relatives=own_part(record, register).relatives,
     )
     readers = list_readers(case, uow)

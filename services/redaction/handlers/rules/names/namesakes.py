@@ -9,10 +9,11 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
-from itertools import chain
+from itertools import chain, pairwise
 from typing import NamedTuple
 
 from services.redaction.detectors.people.everybody import ALSO_KNOWN, list_keys
+from services.redaction.detectors.people.mentions import LINE_NUMBER
 from services.redaction.detectors.registered.name_fit import Person, describe_entry, split_name
 from services.redaction.detectors.registered.naming import NAME, is_shared_name
 from services.redaction.domain.case_table.terms import is_stranger
@@ -21,6 +22,7 @@ from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.marks.decisions import is_identified, reopen_as_doubt, span_of
 from services.redaction.domain.names.person_names import list_pieces
 from services.redaction.domain.names.uncertain_labels import is_uncertain
+from services.redaction.domain.recipients.policy import is_numbered
 from services.redaction.domain.records import (
     CaseRegister,
     Item,
@@ -363,6 +365,7 @@ def _resolve_again(item: Item, register: Register, uow: UnitOfWork, vault: Vault
         for old, new in zip(marks, resolved, strict=True)
         if _reads_otherwise(old, new)
     ]
+    changes = _drop_joined_halves(changes, text)
     if not changes:
         return False
 
@@ -387,6 +390,27 @@ def _resolve_again(item: Item, register: Register, uow: UnitOfWork, vault: Vault
     uow.save(review)
     store_words(item, text, uow, vault)
     return True
+
+
+def _drop_joined_halves(changes: Sequence[_ChangedName], text: str) -> list[_ChangedName]:
+    """Return the changes, without those that only join a stranger's name across a line number.
+
+    Releases up to 0.7.0 gave each half a label of its own, which names nobody else.
+    """
+    strangers = [
+        change
+        for change in changes
+        if change.old.state is ProposalState.ACCEPTED
+        and is_numbered(span_of(change.old))
+        and not change.new.candidates
+    ]
+    joined = {
+        surname.new.label
+        for given, surname in pairwise(sorted(strangers, key=lambda change: change.old.start))
+        if LINE_NUMBER.fullmatch(text, given.old.end, surname.old.start)
+    }
+    harmless = {change.old.id for change in strangers if change.new.label in joined}
+    return [change for change in changes if change.old.id not in harmless]
 
 
 def _reads_otherwise(old: Proposal, new: Proposal) -> bool:

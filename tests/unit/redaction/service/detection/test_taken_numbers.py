@@ -5,7 +5,7 @@ from functools import partial
 import pytest
 
 from services.redaction.detectors.base import detect
-from services.redaction.domain.records import EditionState, ReviewState
+from services.redaction.domain.records import EditionState, ProposalState, ReviewState
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.handlers.reading import readings, rereading
 from services.redaction.handlers.reading.register import registers
@@ -72,11 +72,14 @@ def test_a_number_that_is_registered_later_becomes_its_owners(upgraded: Room):
     assert "Child A" in {mark.entry for mark in upgraded.proposals("doc-1")}
 
 
-def test_a_name_that_was_taken_out_in_two_pieces_closes_no_copy(room: Room):
-    """Release 0.6.0 took a middle name after "SURNAME, Given" for a second person."""
+@pytest.mark.parametrize(
+    ("name", "doubts"), [("Leanne Firth-Naylor", 1), ("Leanne Marie Firth-Naylor", 0)]
+)
+def test_a_name_that_was_taken_out_in_two_pieces_keeps_them(room: Room, name, doubts):
+    """Release 0.6.0 took a middle name for a second person. An unregistered one is a question."""
     stores = {"units": room.units, "vault": room.vault}
     child, mother = REGISTER["entries"]
-    room.register({"entries": [child, {**mother, "names": ["Leanne Firth-Naylor"]}]})
+    room.register({"entries": [child, {**mother, "names": [name]}]})
     room.work()
     label = mother["label"]
     earlier = [
@@ -96,8 +99,10 @@ def test_a_name_that_was_taken_out_in_two_pieces_closes_no_copy(room: Room):
     before = {mark.id: mark.label for mark in room.proposals("doc-1")}
 
     unrelated = {"label": "Aunt", "kind": "person", "names": ["Zofia Quennell"]}
-    room.register({"entries": [child, {**mother, "names": ["Leanne Firth-Naylor"]}, unrelated]})
+    room.register({"entries": [child, {**mother, "names": [name]}, unrelated]})
     room.work()
 
-    assert {mark.id: mark.label for mark in room.proposals("doc-1")} == before
-    assert room.sent("edition.withdrawn") == []
+    decided = [mark for mark in room.proposals("doc-1") if mark.state is not ProposalState.OPEN]
+    assert {mark.id: mark.label for mark in decided} == before
+    assert room.states("doc-1").count(ProposalState.OPEN) == doubts
+    assert room.sent("edition.withdrawn") == [] or doubts
