@@ -56,8 +56,7 @@ HARMLESS = {
         guess("Tolhurst", PERSON, "Name"),
     ),
     "line number among namesakes": (
-        "3   It was me and my mate Dacre\n4   Tolhurst. Owen Doyle and Sean Doyle met Mr Doyle.\n"
-        "5   I know that DACRE left.",
+        "3   It was me and my mate Dacre\n4   Tolhurst. Owen Doyle and Sean Doyle met Mr Doyle. DACRE left.",
         guess("Dacre", PERSON, "Person"),
         guess("Tolhurst", PERSON, "Name"),
         guess("Owen Doyle", PERSON, "Person"),
