@@ -160,7 +160,7 @@ def test_a_mark_that_an_earlier_release_left_comes_right_at_the_next_search(site
     assert "is in [Place 9]. She goes to [Place 9] most" in read(site, "note", "PANEL")
     wrong = {copy.id for copy in site.editions("note", "proved") if copy.audience == "PANEL"}
 
-    change_register(site, place("the garage"), place("the quarry", label="Quarry"))
+    change_register(site, place("the garage"), place("the quarry", label="Place 7"))
 
     assert not wrong & list_open(site)
     assert "is in [Place 9]. She goes to [Place 1] most" in read(site, "note")
