@@ -23,7 +23,11 @@ from typing import Any, Protocol, TypeGuard
 from services.redaction.detectors.cells.across_seams import add_across_seams
 from services.redaction.detectors.cells.tabled import tabled
 from services.redaction.detectors.cells.tables import Tables, read_tables
-from services.redaction.detectors.entities.names.broken import complete_broken_names
+from services.redaction.detectors.entities.names.broken import (
+    close_tears,
+    complete_broken_names,
+    find_torn_values,
+)
 from services.redaction.detectors.entities.names.leading_letters import drop_leading_letters
 from services.redaction.detectors.entities.names.linked import later
 from services.redaction.detectors.entities.places.named_homes import find_named_homes
@@ -229,12 +233,14 @@ def _proposals(
         text, register, read, partial(end_at_gaps, text, read=read, tables=tables), tables
     )
     found += find_surnames_after_titles(text)
+    if tables.blocks:
+        found += find_torn_values(text, read)
     return stamped("seams", add_across_seams(text, register, found, read))
 
 
 def _in_lines(text: str, register: Register, detectors: Sequence[Detector]) -> list[Span]:
     bare = without_note_marks(text)
-    lines = fold(evened(bare))
+    lines = fold(evened(close_tears(bare)))
     flowing = unwrapped(lines.text)
     folded = fold(flowing)
     found = folded.mapped(_found(folded.text, register, detectors))

@@ -122,8 +122,8 @@ class Everybody:
         self, entries: Iterable[Entry], strangers: Iterable[Person], apart: Collection[str] = ()
     ) -> None:
         self._apart = apart
-        people = (one for one in entries if one.kind is EntryKind.PERSON)
-        self.registered = {one.label: describe_entry(one) for one in people}
+        people = [one for one in entries if one.kind is EntryKind.PERSON]
+        self.registered = {one.label: describe_entry(one, people) for one in people}
         self._by_word: dict[str, list[Person]] = defaultdict(list)
         for one in self.registered.values():
             self._add(one)

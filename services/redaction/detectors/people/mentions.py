@@ -15,6 +15,7 @@ from services.redaction.detectors.people.name_fields import (
     group_fields,
     is_row_of_answers,
 )
+from services.redaction.detectors.people.row_kin import read_row_kin
 from services.redaction.detectors.registered.name_fit import split_name
 from services.redaction.detectors.registered.naming import NAME
 from services.redaction.detectors.registered.titled import shorten_title
@@ -88,6 +89,7 @@ def read_mentions(
     found, paragraph, done = [], 0, 0
     forms = forms_in(text, [one[:2] for one in spans], labeller)
     ends = [end for _, end in split_sentences(text)] if spans else []
+    row_kin = read_row_kin(text, [span[:2] for span in spans])
     for span, form in zip(spans, forms, strict=True):
         sentence = bisect_right(ends, span.start)
         paragraph += bool(_BREAK.search(text, done, span.start))
@@ -96,6 +98,8 @@ def read_mentions(
         mention = Mention(span, words, form, *_read_cues(text, span, title), sentence, paragraph)
         if mention.kin and text[max(0, span.start - 2) : span.start].rstrip(" ").isalpha():
             mention = mention._replace(follows_word=not _KIN_AFTER.match(text, span.end))
+        if span[:2] in row_kin and not mention.kin:
+            mention = mention._replace(kin=name_kin(row_kin[span[:2]]))
         found.append(mention)
         done = span.end
     mentions = _join_halves(text, list(found))

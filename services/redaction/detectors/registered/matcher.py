@@ -48,6 +48,7 @@ from services.redaction.detectors.word_lists.care_words import CARE_WORDS
 from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
+from services.redaction.domain.names.torn_words import drop_line_numbers
 from services.redaction.domain.register.entries import EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.folding import fold
@@ -521,12 +522,12 @@ class RegisterDetector:
 
     def find_candidates(self, name: str, register: Register) -> tuple[str, ...]:
         """The labels of the people whom a name fits, which ``find`` gave to none of them."""
-        roster, text = self._roster(register), fold(" ".join(name.split())).text
+        roster, text = self._roster(register), _write_in_one_line(name)
         return roster.naming.find_candidates(text, roster.find_mentions(text))
 
     def list_bearers(self, name: str, register: Register) -> set[str]:
         """The labels of all entries of which a name is a form, or a misspelling."""
-        hits = self._roster(register).find_mentions(fold(" ".join(name.split())).text)
+        hits = self._roster(register).find_mentions(_write_in_one_line(name))
         return {register.entries[number].label for hit in hits for number in hit.entries}
 
     def describe_people(
@@ -543,6 +544,10 @@ class RegisterDetector:
         made = Roster(register)
         self.ready = [(register, made), *self.ready[: _KEPT - 1]]
         return made
+
+
+def _write_in_one_line(name: str) -> str:
+    return fold(" ".join(drop_line_numbers(name).split())).text
 
 
 REGISTERED = RegisterDetector()

@@ -1,6 +1,7 @@
 """What is known of a person, and how well a name or a title fits them."""
 
 import re
+from collections.abc import Iterable
 from enum import IntEnum
 from functools import lru_cache
 from itertools import pairwise
@@ -195,10 +196,17 @@ def _judge_several(words: tuple[str, ...], name: tuple[str, ...]) -> Fit:
     return Fit.POSSIBLE if is_misspelt else Fit.NONE
 
 
-def describe_entry(entry: Entry) -> Person:
-    """A registered person. By its label, "Father's partner" is no father."""
+def describe_entry(entry: Entry, others: Iterable[Entry] = ()) -> Person:
+    """A registered person. By its label, "Father's partner" is no father.
+
+    A sibling may be grown up, unless one of the ``others`` is a child who is at least as old.
+    """
     names = [split_name(one) for one in entry.names]
     said = re.findall("[a-z]+", _WHOSE.sub(" ", f"{entry.label}; {entry.role}".lower()))
     told = {*said, *map(name_kin, said), *(title for title, _ in names)} - {""}
+    if "sibling" in told and entry.dob:
+        births = (other.dob for other in others if other.role == "child" and other.dob)
+        if any(birth <= entry.dob for birth in births):
+            told.add("child")
     post = without_number(entry.label) if is_professional(entry.role) else ""
     return Person(entry.label, "", tuple(its for _, its in names if its), tuple(sorted(told)), post)

@@ -79,10 +79,11 @@ class Naming:
         if hit.kind not in PERSONAL or not _TITLED.match(text, hit.start, hit.end):
             return hit.entries
         title, said = split_name(text[hit.start : hit.end])
-        fits = {n: describe_entry(self.entries[n]).judge_title(title) for n in hit.entries}
+        people = {n: describe_entry(self.entries[n], self.entries) for n in hit.entries}
+        fits = {n: person.judge_title(title) for n, person in people.items()}
         best = frozenset(n for n, fit in fits.items() if fit and fit == max(fits.values()))
         is_surname = (hit.kind is FormKind.SURNAME and not said[1:]) or any(
-            describe_entry(self.entries[n]).has_surname(said) for n in hit.entries
+            person.has_surname(said) for person in people.values()
         )
         return best if best or is_surname else hit.entries
 

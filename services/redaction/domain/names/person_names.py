@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 
 from services.redaction.domain.names.titles import select_titles
+from services.redaction.domain.names.torn_words import drop_line_numbers
 from services.redaction.domain.register.kinship import select_kin
 from shared.text.folding import fold
 
@@ -33,7 +34,7 @@ _FAMILIAR = re.compile(
 )
 _DOT_AFTER_INITIAL = re.compile(r"(?<=\b[A-Z])\.(?=[A-Z])")
 _POSSESSIVE = re.compile(r"['\u2019][sS]?\Z")
-_TORN = re.compile(r"(?<=[a-z])-\s+(?=[a-z])")
+_TORN = re.compile(r"(?<=[a-z])-\s+(?=[a-z])|(?<=\b[OD]['\u2019])\s+(?=[A-Z])")
 _JOIN = re.compile(r"[-\s']+")
 
 
@@ -63,7 +64,7 @@ def tidy_mention(written: str) -> str:
 
     A word that is torn over two lines is one again.
     """
-    written = _TORN.sub("", written)
+    written = _TORN.sub("", drop_line_numbers(written))
     return _DOT_AFTER_INITIAL.sub(" ", _POSSESSIVE.sub("", " ".join(written.split())))
 
 

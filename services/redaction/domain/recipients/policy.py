@@ -21,7 +21,7 @@ What is written never depends on the length of what it hides.
 """
 
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date
 from enum import StrEnum
 
@@ -37,6 +37,7 @@ from services.redaction.domain.names.person_labels import (
     is_resolved,
     label_people,
 )
+from services.redaction.domain.names.torn_words import find_line_numbers
 from services.redaction.domain.names.uncertain_labels import UNCERTAIN, is_uncertain, rename_within
 from services.redaction.domain.register.entries import (
     CHILDREN,
@@ -46,7 +47,14 @@ from services.redaction.domain.register.entries import (
     Register,
 )
 from services.redaction.domain.register.roles import is_professional
-from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, Category, Replacement, Span
+from services.redaction.domain.spans import (
+    BY_HAND,
+    BY_RESOLVER,
+    BY_SENDER,
+    Category,
+    Replacement,
+    Span,
+)
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.text.date_names import MONTHS, SEASONS
 from shared.text.words import split_words
@@ -300,7 +308,18 @@ def replacements(
             made[-1] = Replacement(last.start, span.end, written)
         else:
             made.append(Replacement(span.start, span.end, written))
+        if span.detector not in {BY_HAND, BY_SENDER}:
+            made += _spare_line_numbers(text, made.pop())
     return made
+
+
+def _spare_line_numbers(text: str, whole: Replacement) -> Iterator[Replacement]:
+    """Yield a replacement once for each of its numbered lines, since people cite the numbers."""
+    start = whole.start
+    for number_start, number_end in find_line_numbers(text, whole.start, whole.end):
+        yield Replacement(start, number_start, whole.text)
+        start = number_end
+    yield Replacement(start, whole.end, whole.text)
 
 
 def _list_hidden_births(audience: Audience, register: Register) -> set[date]:

@@ -9,8 +9,9 @@ from collections.abc import Iterator, Sequence
 
 from services.redaction.detectors.entities.names.shape import LETTERED
 from services.redaction.detectors.scoring import context
-from services.redaction.detectors.scoring.known_names import is_given_name
+from services.redaction.detectors.scoring.known_names import is_given_name, is_listed_name
 from services.redaction.detectors.scoring.names import TITLES
+from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.word_lists import cues, heads
 from services.redaction.detectors.word_lists.function_words import ENGLISH, PREPOSITIONS
 from services.redaction.domain.detection.overlap import DROP_BELOW, PEOPLE, moved
@@ -19,6 +20,8 @@ from services.redaction.domain.spans import Span
 _LETTER = re.compile(r"[A-Z](?:\.\s*|\s+)(?=[A-Z])")
 _CROWN = re.compile(r"R [vV]\.? (?=[A-Z])")  # how a prosecution is cited
 _NAME = re.compile(r"(?P<first>[A-Za-z]{2,})[\w'-]*(?P<surname>\s+[\w'-]{2})?")
+_SEX = re.compile(r"(?i:\b(?:sex|gender)(?: ?[:=-])?)[ \t][MF]\Z")
+_SEX_REACH = len("gender : M")
 _TITLES = TITLES - LETTERED
 _TOLD_APART = LETTERED - ENGLISH
 _SOMEBODY = cues.RELATIONS | heads.WORKERS | heads.ROLE_NOUNS | heads.FIELDS
@@ -57,6 +60,22 @@ def find_name_start(text: str, start: int, end: int, *, is_first_name: bool = Fa
         ends_sentence = is_in_sentence and previous.islower() and "." in letter[0]
         stays = is_whole_name or (is_first_name and ends_sentence)
     return letter.end() if stays else start
+
+
+def ends_sentence_before(text: str, letter: int, word_start: int, word_end: int) -> bool:
+    """Return whether a letter's full stop ends a sentence, and a plain word begins the next.
+
+    So it is in "sex M. Lives alone" and "17/02/1991 M. Bailed 13/11/2025".
+    """
+    word = text[word_start:word_end].lower()
+    if _SEX.search(text, max(0, letter + 1 - _SEX_REACH), letter + 1):
+        return ordinary(word) and not is_listed_name(word)
+    if is_listed_name(word) or not context.is_deed(word):
+        return False
+    previous = context.before(text, letter)[0].lower().rstrip(".")
+    gap, following = context.after(text, word_end)
+    acts = gap == " " and (context.is_deed(following) or following in context.VERBS)
+    return gap == " " and not acts and previous not in _LEADS_A_PERSON | _TITLES
 
 
 def drop_leading_letters(text: str, spans: Sequence[Span]) -> Iterator[Span]:

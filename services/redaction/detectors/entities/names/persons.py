@@ -4,6 +4,7 @@
 import re
 
 from services.redaction.detectors.entities.names.cued import NOBODY
+from services.redaction.detectors.entities.names.leading_letters import ends_sentence_before
 from services.redaction.detectors.entities.places.organisations import BodyRules
 from services.redaction.detectors.entities.places.towns import (
     PLACE_BEFORE,
@@ -471,6 +472,8 @@ class PersonRules(BodyRules):
     def _beside_initial(self, at: int, word: Token) -> bool:
         """Whether any word is the surname: "the crew (J. Pascoe and R. Trim)", "SIGNED: Y. FINCH"."""
         if "." not in self.tokens[at].text or word.low in _NOBODYS or len(word.low) < _SHORTEST:
+            return False
+        if ends_sentence_before(self.text, self.tokens[at].start, word.start, word.end):
             return False
         if not self.opening or self._fielded():
             return True

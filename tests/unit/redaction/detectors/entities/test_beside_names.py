@@ -105,3 +105,18 @@ def test_filling_a_cell_makes_no_name(has_model, heading, below, is_hidden):
     text = f"Pupil\t{heading}\tPresent\nTamsin Holdcroft\tAutumn\t91\nTamsin Holdcroft\t{below}\t66"
 
     assert ("[Autumn]" in bracket(text)) == is_hidden or not has_model
+
+
+@pytest.mark.parametrize(
+    "marked",
+    [
+        "Cell 17 M. Bailed until noon.",
+        "The detainee is male, sex M. Charged with theft.",
+        "The caller, gender: F. Lives alone.",
+        "It was taken by [M. Blessed] at noon.",
+        "At 9.15 [M. Trim] attended.",
+    ],
+)
+def test_a_letter_that_ends_a_sentence_makes_no_name_of_the_next_word(marked):
+    """Where a person is expected, or acts, any word is still a surname."""
+    check(marked)
