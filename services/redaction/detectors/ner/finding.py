@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from services.redaction.detectors.cells.headings import is_field
 from services.redaction.detectors.cells.rows import rows_of
+from services.redaction.detectors.entities.names.leading_letters import is_classed_by_letter
 from services.redaction.detectors.ner.scores import BELIEVED, DOUBTED, MOST, Score, Scores
 from services.redaction.detectors.ner.words import (
     has_article,
@@ -155,6 +156,7 @@ def _judge_word(text: str, said: Score, scores: Scores) -> Span | None:
     shouted = text[start:end] in ACRONYMS and len(low) > _INITIALS and not is_cued(text, start, end)
     term = is_term(low) and (acronym or shouted or len(low) > _SHORT or said.person < _CERTAIN)
     span = _make_span(said, kind, min(MOST, max(DROP_BELOW, sure)))
+    plain = plain or is_classed_by_letter(text, start, end)
     spared = plain or term or public_ranges(text).holds(start) or is_optional_ending(span, text)
     return span._replace(confidence=LISTED) if spared or _is_written_as_word(text, said) else span
 

@@ -20,6 +20,7 @@ from services.redaction.domain.spans import Span
 _LETTER = re.compile(r"[A-Z](?:\.\s*|\s+)(?=[A-Z])")
 _CROWN = re.compile(r"R [vV]\.? (?=[A-Z])")  # how a prosecution is cited
 _NAME = re.compile(r"(?P<first>[A-Za-z]{2,})[\w'-]*(?P<surname>\s+[\w'-]{2})?")
+_LAST_LETTER = re.compile(r" [A-Z](?=\. [A-Z])")
 _SEX = re.compile(r"(?i:\b(?:sex|gender)(?: ?[:=-])?)[ \t][MF]\Z")
 _SEX_REACH = len("gender : M")
 _TITLES = TITLES - LETTERED
@@ -76,6 +77,18 @@ def ends_sentence_before(text: str, letter: int, word_start: int, word_end: int)
     gap, following = context.after(text, word_end)
     acts = gap == " " and (context.is_deed(following) or following in context.VERBS)
     return gap == " " and not acts and previous not in _LEADS_A_PERSON | _TITLES
+
+
+def is_classed_by_letter(text: str, start: int, end: int) -> bool:
+    """Return whether a word and the letter that ends its sentence are a class: "Cat B. Bailed"."""
+    letter = _LAST_LETTER.match(text, end)
+    if letter is None:
+        return False
+    word = text[start:end].lower()
+    if _SEX.fullmatch(text, start, letter.end()):
+        return True
+    may_be_somebody = word in _SOMEBODY or not context.opens_sentence(*context.before(text, start))
+    return word in _TOLD_APART and not may_be_somebody
 
 
 def drop_leading_letters(text: str, spans: Sequence[Span]) -> Iterator[Span]:
