@@ -23,7 +23,11 @@ from typing import Any, Protocol, TypeGuard
 from services.redaction.detectors.cells.across_seams import add_across_seams
 from services.redaction.detectors.cells.tabled import tabled
 from services.redaction.detectors.cells.tables import Tables, read_tables
-from services.redaction.detectors.entities.names.broken import complete_broken_names
+from services.redaction.detectors.entities.names.broken import (
+    close_tears,
+    complete_broken_names,
+    find_torn_values,
+)
 from services.redaction.detectors.entities.names.leading_letters import drop_leading_letters
 from services.redaction.detectors.entities.names.linked import later
 from services.redaction.detectors.entities.places.named_homes import find_named_homes
@@ -39,6 +43,7 @@ from services.redaction.detectors.ner.joined_names import complete_joined_names
 from services.redaction.detectors.ner.judging import (
     list_likelihoods,
     list_set_aside,
+    set_aside_opening_words,
     set_aside_plain_cells,
     set_aside_rejected,
 )
@@ -168,6 +173,7 @@ def detect(
         if scores and _asks_judge.get():
             proposed = set_aside_rejected(text, proposed, found, scores, tables)
             names -= list_set_aside(text, proposed)
+            proposed = set_aside_opening_words(text, proposed, scores)  # these stay in ``names``
     taken = Covered(one[:2] for one in proposed)
     listed = (one for one in spans if one.confidence == LISTED and not taken.touches(*one[:2]))
     return Findings(
@@ -229,12 +235,14 @@ def _proposals(
         text, register, read, partial(end_at_gaps, text, read=read, tables=tables), tables
     )
     found += find_surnames_after_titles(text)
+    if tables.blocks:
+        found += find_torn_values(text, read)
     return stamped("seams", add_across_seams(text, register, found, read))
 
 
 def _in_lines(text: str, register: Register, detectors: Sequence[Detector]) -> list[Span]:
     bare = without_note_marks(text)
-    lines = fold(evened(bare))
+    lines = fold(evened(close_tears(bare)))
     flowing = unwrapped(lines.text)
     folded = fold(flowing)
     found = folded.mapped(_found(folded.text, register, detectors))
