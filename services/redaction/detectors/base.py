@@ -43,7 +43,6 @@ from services.redaction.detectors.ner.joined_names import complete_joined_names
 from services.redaction.detectors.ner.judging import (
     list_likelihoods,
     list_set_aside,
-    set_aside_opening_words,
     set_aside_plain_cells,
     set_aside_rejected,
 )
@@ -173,7 +172,6 @@ def detect(
         if scores and _asks_judge.get():
             proposed = set_aside_rejected(text, proposed, found, scores, tables)
             names -= list_set_aside(text, proposed)
-            proposed = set_aside_opening_words(text, proposed, scores)  # these stay in ``names``
     taken = Covered(one[:2] for one in proposed)
     listed = (one for one in spans if one.confidence == LISTED and not taken.touches(*one[:2]))
     return Findings(

@@ -26,7 +26,6 @@ from services.redaction.detectors.ner.words import (
     is_shouted,
 )
 from services.redaction.detectors.scoring.chat_style import unkempt
-from services.redaction.detectors.scoring.context import after, before, opens_sentence
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.text.field_names import words_of
 from services.redaction.domain.detection.overlap import DETAILS, DROP_BELOW, PEOPLE
@@ -40,11 +39,7 @@ REJECT_BELOW = 0.3
 """The judge's score under which a weak guess is set aside."""
 _REJECT_AMONG_THINGS = 0.75
 """The same in a column of tests or medicines, where the heading speaks against a name too."""
-_REJECT_A_KNOWN_NAME = 0.2
-"""The same for a word that is somebody's name elsewhere in the text."""
 
-_REPEATING = frozenset({spreading.NAME, "named_again", "recalled"})
-"""The rules that propose a word only because it is a name elsewhere."""
 _BY_LOOK = frozenset(
     {
         learned.NAME,
@@ -116,29 +111,6 @@ def set_aside_rejected(
             names.update(_list_naming_words(text, span, is_guess=span in guesses))
     rejected = {span for span in rejected if names.isdisjoint(_list_words(text, span))}
     return [as_possible_name(span) if span in rejected else span for span in spans]
-
-
-def set_aside_opening_words(text: str, spans: Iterable[Span], scores: Scores) -> list[Span]:
-    """Return the spans, each name that opens a sentence as an everyday word as a possible name.
-
-    After "Dr Rash", the capital of "Rash noted on both legs" says nothing. The name model and its
-    judge must both read the word there.
-    """
-    return [
-        as_possible_name(span) if _opens_as_a_word(text, span, scores) else span for span in spans
-    ]
-
-
-def _opens_as_a_word(text: str, span: Span, scores: Scores) -> bool:
-    start, end = span[:2]
-    word = text[start:end]
-    if span.category not in PEOPLE or span.rule not in _REPEATING or not word.istitle():
-        return False
-    gap, following = after(text, end)
-    if gap != " " or not following.islower() or not opens_sentence(*before(text, start)):
-        return False
-    likelihood = max(scores.find_best(start, end).person, scores.find_likelihood(start, end) or 0)
-    return ordinary(fold_word(word)) and likelihood < _REJECT_A_KNOWN_NAME
 
 
 def set_aside_plain_cells(

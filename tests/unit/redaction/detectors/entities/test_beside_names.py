@@ -8,7 +8,7 @@ from services.redaction.detectors.ner.spreading import list_names
 from services.redaction.domain.detection.overlap import DETAILS
 from services.redaction.domain.register.entries import load_register
 from services.redaction.domain.spans import Category, Reason, made_by
-from tests.builders.detectors.detecting import detect, detection
+from tests.builders.detectors.detecting import detection
 
 PEOPLE = {"Child A": "Tamsin Holdcroft", "Father": "John Neil Holdcroft"}
 REGISTER = json.dumps(
@@ -121,28 +121,3 @@ def test_filling_a_cell_makes_no_name(has_model, heading, below, is_hidden):
 def test_a_letter_that_ends_a_sentence_makes_no_name_of_the_next_word(marked):
     """Where a person is expected, or acts, any word is still a surname."""
     check(marked)
-
-
-@pytest.mark.parametrize(
-    ("lead", "sentence", "is_word"),
-    [
-        ("Seen by Dr Rash.", "Rash noted on both legs.", True),
-        ("Will Prentice visited.", "Will review on Monday.", True),
-        ("Seen by Dr Rash.", "Rash noted that she was thin.", False),
-        ("Will Prentice visited.", "Will told me.", False),
-        ("Hope Bannister is a friend.", "Hope was upset.", False),
-        ("Hope Bannister is a friend.", "Hope to ring school.", False),
-    ],
-)
-def test_a_name_that_opens_a_sentence_as_a_word_is_only_a_possible_name(
-    has_model, lead, sentence, is_word
-):
-    """Only the name model can tell. The name is still sought in the case's other files."""
-    found = detect(f"{lead} {sentence}", load_register(REGISTER))
-    kinds = {span.category for span in found if span.start == len(lead) + 1}
-
-    if not is_word:
-        assert kinds & {Category.PERSON, Category.STAFF}
-    elif has_model:
-        assert kinds == {Category.POSSIBLE_NAME}
-        assert sentence.split()[0].lower() in found.names
