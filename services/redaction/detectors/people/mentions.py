@@ -33,6 +33,15 @@ _WORD_BEFORE = re.compile(r"(?<![\w-])([A-Za-z-]+)(\.?[ \n]|[,:] | \()\Z")
 _KIN_AFTER = re.compile(
     rf"(?i)(?: \(|, (?=his |her |the|an? ))(?:[\w'\u2019]+ ){{0,2}}({_RELATION})[),.]"
 )
+_WHOSE = r"(?:his|her|their|the|my|(?:the )?[\w-]+['\u2019]s) (?:[mp]aternal |great[ -])*"
+_KIN_STATED = re.compile(
+    r"(?i)(?:, (?:aged? )?\d{1,3},?| \((?:aged? )?\d{1,3}\))?"
+    rf"(?:(?:,? (?:who )?(?:is|was) |,? (?={_WHOSE}\w+[,.]))(?:{_WHOSE}){{1,2}})"
+    rf"({_RELATION})(?![\w'\u2019-])"
+)
+_KIN_OPENS = re.compile(rf"(?i)(?:\A|[.!?] +|[\n\t])(?:{_WHOSE}){{1,2}}({_RELATION}), \Z")
+_OWNER_BEFORE = re.compile(r"([A-Za-z]+)['\u2019]s\s\Z")
+_PARENT_AFTER = re.compile(rf"['\u2019]s\s{cues.any_of(cues.PARENTS)}\b")
 _CLOSED = re.compile(r"[,.;)\n]| \(|\Z")
 _BREAK = re.compile(r"\n\s*\n|[.!?][\"'\u201d\u2019)]*\n|\t[^\t\n]*\n")
 _LIST_GOES_ON = re.compile(r", [A-Z][a-z]| and | & |['\u2019]s")
@@ -74,6 +83,8 @@ class Mention(NamedTuple):
     other_name: tuple[str, ...] = ()
     follows_word: bool = False
     """No comma or bracket sets it off, so a ``kin`` may be another person: "told mum Erin fell"."""
+    has_parent: bool = False
+    """It only says whose parent somebody is: "Craig Brannigan's mother"."""
 
     @property
     def is_full(self) -> bool:
@@ -94,6 +105,8 @@ def read_mentions(
         written = text[span.start : span.end]
         title, words = split_name(shorten_title(written) if span.detector == NAME else written)
         mention = Mention(span, words, form, *_read_cues(text, span, title), sentence, paragraph)
+        if _PARENT_AFTER.match(text, span.end):
+            mention = mention._replace(has_parent=True)
         if mention.kin and text[max(0, span.start - 2) : span.start].rstrip(" ").isalpha():
             mention = mention._replace(follows_word=not _KIN_AFTER.match(text, span.end))
         found.append(mention)
@@ -205,12 +218,37 @@ def _read_cues(text: str, span: Span, title: str) -> tuple[str, str, str]:
         word = ""
     after = _KIN_AFTER.match(text, span.end)
     lead = text[span.start : span.end].lower().split()[:-1]
-    kin = _find_first((*lead[:1], after[1].lower() if after else "", word), cues.RELATIONS)
+    said = (
+        name_kin(lead[0]) if lead else "",
+        _read_kin(text, after),
+        _read_kin(text, before) if word else "",
+    )
+    kin = _find_first(said, cues.RELATIONS) or _read_far_kin(text, span, is_owner=is_owner)
     has_post = word in heads.ROLE_NOUNS or title in heads.STAFF_TITLES
     post = find_role(text, *span[:2]) if has_post or text.startswith(" (", span.end) else ""
     if before and gap == " " and before[1].isupper():
         post = post or heads.STAFF_TITLES.get(word, "")
-    return title, name_kin(kin), "" if kin else post
+    return title, kin, "" if kin else post
+
+
+def _read_kin(text: str, found: re.Match[str] | None) -> str:
+    """Return the kinship in the first group of a match. A "father's father" is a grandfather."""
+    if found is None:
+        return ""
+    owner = _OWNER_BEFORE.search(text, max(0, found.start(1) - _REACH), found.start(1))
+    return name_kin(found[1].lower(), owner[1].lower() if owner else "")
+
+
+def _read_far_kin(text: str, span: Span, *, is_owner: bool) -> str:
+    """Return what the sentence around a name calls its person: "Craig, 71, is Ellie's grandad".
+
+    That is less sure than a word right beside it, so it never makes a name a parent's or a child's.
+    """
+    if is_owner:
+        return ""
+    opening = _KIN_OPENS.search(text, max(0, span.start - 2 * _REACH), span.start)
+    said = (_read_kin(text, _KIN_STATED.match(text, span.end)), _read_kin(text, opening))
+    return _find_first(said, cues.FAR_KIN)
 
 
 def _find_first(words: Iterable[str], among: frozenset[str]) -> str:

@@ -101,7 +101,7 @@ class _Namesakes:
             if not mention.is_full or (len(fitting) > 1 and _select_by_cue(mention, fitting)):
                 continue
             for person in fitting:
-                if everybody.may_be_namesake(mention, person) or _is_other_kin(mention, person):
+                if everybody.may_be_namesake(mention, person) or is_other_kin(mention, person):
                     self._doubted.add((person, mention))
                     self._by_name[person].setdefault(mention.words, mention)
 
@@ -118,6 +118,8 @@ class _Namesakes:
                 return mention
             if mention.kin in person.cues:
                 continue
+            if mention.is_full and mention.has_parent and not just_named.get(person):
+                continue  # Records speak of a parent's parents, and seldom of a grandparent's.
             if mention.is_full:
                 namesake = names.get(mention.words)
             else:
@@ -239,10 +241,10 @@ def _is_unlikely(mention: Mention, person: Person, fit: Fit) -> bool:
         return False
     has_post = mention.post and not person.post and mention.title not in person.cues
     is_colleague = bool(person.entry and has_post) and not mention.is_full
-    return fit is Fit.POSSIBLE or is_colleague or _is_other_kin(mention, person)
+    return fit is Fit.POSSIBLE or is_colleague or is_other_kin(mention, person)
 
 
-def _is_other_kin(mention: Mention, person: Person) -> bool:
+def is_other_kin(mention: Mention, person: Person) -> bool:
     """Whether a word of kinship does not fit an entry. A father may well be somebody's brother."""
     kin = mention.kin
     if not person.entry or not kin or kin in person.cues:

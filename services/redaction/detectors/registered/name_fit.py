@@ -198,7 +198,15 @@ def _judge_several(words: tuple[str, ...], name: tuple[str, ...]) -> Fit:
 def describe_entry(entry: Entry) -> Person:
     """A registered person. By its label, "Father's partner" is no father."""
     names = [split_name(one) for one in entry.names]
-    said = re.findall("[a-z]+", _WHOSE.sub(" ", f"{entry.label}; {entry.role}".lower()))
+    said = _list_descriptions(f"{entry.label}; {entry.role}".lower())
     told = {*said, *map(name_kin, said), *(title for title, _ in names)} - {""}
     post = without_number(entry.label) if is_professional(entry.role) else ""
     return Person(entry.label, "", tuple(its for _, its in names if its), tuple(sorted(told)), post)
+
+
+def _list_descriptions(written: str) -> list[str]:
+    """Return the words that say what somebody is. A "mother's sister" is an aunt too."""
+    owned = re.findall(r"([a-z]+)['\u2019]s ([a-z]+)", written)
+    relatives = [name_kin(word, whose) for whose, word in owned]
+    words = re.findall("[a-z]+", _WHOSE.sub(" ", written))
+    return [*words, *cues.FAR_KIN.intersection(relatives)]

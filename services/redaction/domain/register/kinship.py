@@ -16,14 +16,25 @@ def select_kin(*tags: str) -> frozenset[str]:
 _SAME = {
     "mother": select_kin("parent", "female"),
     "father": select_kin("parent", "male"),
-    "grandmother": {"nan", "nana", "nanna", "gran", "granny", "grandma"},
-    "grandfather": {"grandad", "granddad", "grandpa"},
+    "grandmother": {"nan", "nana", "nanna", "gran", "granny", "grandma", "mgm", "pgm"},
+    "grandfather": {"grandad", "granddad", "grandpa", "mgf", "pgf"},
     "aunt": {"auntie", "aunty"},
     "sibling": {"brother", "sister"},
 }
 _FORMAL = {word: formal for formal, words in _SAME.items() for word in words}
+_OF_A_PARENT = {
+    **dict.fromkeys(_SAME["mother"], "grandmother"),
+    **dict.fromkeys(_SAME["father"], "grandfather"),
+    "sister": "aunt",
+    "brother": "uncle",
+}
 
 
-def name_kin(word: str) -> str:
-    """The word that a label would have for a kinship term: "mother" for "mum"."""
+def name_kin(word: str, whose: str = "") -> str:
+    """The word that a label would have for a kinship term: "mother" for "mum".
+
+    ``whose`` is the owner before it: the mother of a "father" is a grandmother.
+    """
+    if _FORMAL.get(whose) in {"mother", "father"} and word in _OF_A_PARENT:
+        return _OF_A_PARENT[word]
     return _FORMAL.get(word, word)

@@ -458,7 +458,7 @@ def _start_proposals(
     proposals = identify_proposals(document.proposals, document.texts, register, uow, vault)
     proposals = prepare_marks(proposals, document.texts, document.publisher, uow)
     proposals = carry_forward(proposals, decided_before)
-    proposals = follow_answers(proposals, document.texts, register, uow)
+    proposals = follow_answers(proposals, document.texts, register, uow, vault)
     proposals = [taken_out_if_certain(proposal, certain, now) for proposal in proposals]
     return carry_answers(proposals, document.texts, earlier, uow, vault)
 

@@ -4,6 +4,7 @@ It is plain forms. ``case_table.js`` adds the keys, and sends them without loadi
 """
 
 from collections.abc import Sequence
+from functools import partial
 from typing import Any
 
 from flask import Blueprint, Response, redirect, render_template, request, url_for
@@ -16,8 +17,15 @@ from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.marks.pictures import PICTURE
 from services.redaction.domain.register.entries import EntryKind
 from services.redaction.domain.register_changes.rows import ROLES
+from services.redaction.engine.names.misfits import select_beside
 from services.redaction.handlers.deciding.case_table.changes import list_candidates
-from services.redaction.handlers.reading.detection.longer_names import is_one_question
+from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.reading.detection.longer_names import (
+    is_full_name,
+    load_misfits,
+)
+from services.redaction.handlers.rules.case_table.following import find_marks
+from services.redaction.handlers.rules.names.answers import is_one_question
 from services.redaction.handlers.rules.role_changes import get_entry_role
 from services.redaction.web.case_table.api import TableChangeSchema, TableConfirmationSchema
 from services.redaction.web.case_table.contents import (
@@ -38,6 +46,7 @@ from services.redaction.web.withdrawing import ask_if_withdrawing
 from shared.domain.access.policy import Action, Target
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.ids import new_id
+from shared.ports.vault import Actor
 from shared.web.access.guard import get_case_target, guarded, identity, may
 from shared.web.pages.forms import Form, read_form
 
@@ -235,10 +244,16 @@ def _list_answers_for_case(desk: Desk, table: Table, row: Row) -> list[tuple[str
         return []
     register = table.rules.register
     people = [entry.label for entry in register.entries if entry.kind is EntryKind.PERSON]
-    names = (written for term in row.terms for written in term.written)
-    if not all(is_one_question(name, people, register) for name in names):
+    names = [written for term in row.terms for written in term.written]
+    if not all(map(is_full_name, names)):
         return []
     with desk.units() as uow:
+        if not all(is_one_question(name, people, register) for name in names):
+            marks = [mark for _group, mark in find_marks(row.list_unanswered(), uow)]
+            read = partial(open_text, vault=desk.vault, actor=Actor(identity().actor, "review"))
+            misfits = load_misfits(marks, register, uow, read)
+            if not any(select_beside(misfits, mark) for mark in marks):
+                return []
         candidates = list_candidates(row, register, table.case.terms.labeller, uow)
     everybody = table.name_everybody()
     likeliest = {label: everybody.get(label, f"{label} (somebody else)") for label in candidates}

@@ -26,6 +26,7 @@ from services.redaction.domain.names.uncertain_labels import is_uncertain
 from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
 from services.redaction.domain.register.entries import EntryKind, Register
+from services.redaction.engine.names.misfits import select_against
 from services.redaction.handlers.deciding.case_table import word_list
 from services.redaction.handlers.deciding.changes import Change, Officer
 from services.redaction.handlers.deciding.finishing import finish_change
@@ -37,16 +38,22 @@ from services.redaction.handlers.deciding.names.typed_labels import refuse_secre
 from services.redaction.handlers.deciding.undo.undoing import Undoing
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog
 from services.redaction.handlers.documents import labels
+from services.redaction.handlers.documents.case_files import open_text
 from services.redaction.handlers.reading.detection.ambiguous_names import identify_marks
-from services.redaction.handlers.reading.detection.longer_names import is_one_question, list_reached
+from services.redaction.handlers.reading.detection.longer_names import (
+    list_reached,
+    load_misfits,
+    select_answered,
+)
 from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.rules.case_table.confirmations import confirm_row
 from services.redaction.handlers.rules.case_table.following import find_marks, list_open_papers
 from services.redaction.handlers.rules.copies.closing import Closings
+from services.redaction.handlers.rules.names.answers import is_one_question
 from services.redaction.handlers.rules.role_changes import ROLE, get_entry_role
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.ports.vault import LogEntry
+from shared.ports.vault import Actor, LogEntry
 
 SENTENCES = 3
 """How many of a row's sentences are shown with it."""
@@ -231,7 +238,7 @@ def _identify(work: _Work, change: Change) -> None:
         raise Invalid("person-forms", "Choose the spellings that belong to this person")
     out = [one for term in terms for one in term.marks if one.state is not ProposalState.REJECTED]
     marks = [labels.rename_candidates(p, work.register, labeller) for _, p in find_marks(out, uow)]
-    marks += _list_also_answered(work, row, marks, label)
+    marks = _list_answered(work, row, marks, label)
     identify_marks(
         [one for one in marks if label in one.candidates], {one.id: one.state for one in marks},
         label, work.register, person=by.person, uow=uow, clock=by.clock,
@@ -246,6 +253,21 @@ def list_candidates(row: Row, register: Register, labeller: Labeller, uow: UnitO
     marks = (mark for _group, mark in find_marks(row.list_unanswered(), uow))
     renamed = (labels.rename_candidates(mark, register, labeller) for mark in marks)
     return sorted({label for mark in renamed for label in mark.candidates})
+
+
+def _list_answered(work: _Work, row: Row, marks: Sequence[Proposal], label: str) -> list[Proposal]:
+    """Return the marks that an answer on a row reaches, of its own ``marks`` and of other rows."""
+    others = _list_also_answered(work, row, marks, label)
+    read = partial(open_text, vault=work.by.vault, actor=Actor(work.by.person, "review"))
+    misfits = load_misfits([*marks, *others], work.register, work.deciding.uow, read)
+    written = next(iter(row.terms[0].written))
+    answered = select_answered(marks, written, label, misfits, work.register)
+    if marks and not answered:
+        raise Invalid(
+            "kinship-differs",
+            "A word of kinship beside this name does not fit that person. Answer for each place.",
+        )
+    return answered + [mark for mark in others if not select_against(misfits, mark, label)]
 
 
 def _list_also_answered(

@@ -48,6 +48,7 @@ from services.redaction.handlers.rules.case_table.case_terms import (
     load_files,
     store_words,
 )
+from services.redaction.handlers.rules.names.answers import drop_rejected
 from services.redaction.handlers.rules.names.search import SEARCHER
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
@@ -97,6 +98,9 @@ def identify_proposals(
             if not is_identified(mark):
                 span, candidates = found[span_of(mark)]
                 marks_by_id[mark.id] = _relabel(mark, span, candidates)
+        resolved = [marks_by_id[mark.id] for mark in names]
+        resolved = drop_rejected(resolved, texts[item], register, uow)
+        marks_by_id.update((mark.id, mark) for mark in resolved)
     if len(labeller.assigned) != labels_before:
         uow.save(with_labels(record, labeller, vault))
     return list(marks_by_id.values())
