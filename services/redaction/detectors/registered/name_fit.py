@@ -202,7 +202,7 @@ def describe_entry(entry: Entry, others: Iterable[Entry] = ()) -> Person:
     A sibling may be grown up, unless one of the ``others`` is a child who is at least as old.
     """
     names = [split_name(one) for one in entry.names]
-    said = re.findall("[a-z]+", _WHOSE.sub(" ", f"{entry.label}; {entry.role}".lower()))
+    said = _list_descriptions(f"{entry.label}; {entry.role}".lower())
     told = {*said, *map(name_kin, said), *(title for title, _ in names)} - {""}
     if "sibling" in told and entry.dob:
         births = (other.dob for other in others if other.role == "child" and other.dob)
@@ -210,3 +210,11 @@ def describe_entry(entry: Entry, others: Iterable[Entry] = ()) -> Person:
             told.add("child")
     post = without_number(entry.label) if is_professional(entry.role) else ""
     return Person(entry.label, "", tuple(its for _, its in names if its), tuple(sorted(told)), post)
+
+
+def _list_descriptions(written: str) -> list[str]:
+    """Return the words that say what somebody is. A "mother's sister" is an aunt too."""
+    owned = re.findall(r"([a-z]+)['\u2019]s ([a-z]+)", written)
+    relatives = [name_kin(word, whose) for whose, word in owned]
+    words = re.findall("[a-z]+", _WHOSE.sub(" ", written))
+    return [*words, *cues.FAR_KIN.intersection(relatives)]
