@@ -37,12 +37,15 @@ _KIN_AFTER = re.compile(
 _WHOSE = r"(?:his|her|their|the|my|(?:the )?[\w-]+['\u2019]s) (?:[mp]aternal |great[ -])*"
 _KIN_STATED = re.compile(
     r"(?i)(?:, (?:aged? )?\d{1,3},?| \((?:aged? )?\d{1,3}\))?"
-    rf"(?:(?:,? (?:who )?(?:is|was) |,? (?={_WHOSE}\w+[,.]))(?:{_WHOSE}){{1,2}})"
+    rf"(?:(?:,? (?:who )?(?:is|was) |,? (?={_WHOSE}\w+[,.]))(?:{_WHOSE}){{1,2}}"
+    r"|(?:,| [-\u2013]) (?:[mp]aternal )?(?=\w+(?:[,.\n]|\Z)))"
     rf"({_RELATION})(?![\w'\u2019-])"
 )
-_KIN_OPENS = re.compile(rf"(?i)(?:\A|[.!?] +|[\n\t])(?:{_WHOSE}){{1,2}}({_RELATION}), \Z")
+_KIN_OPENS = re.compile(
+    rf"(?i)(?:\A|[.!?] +|[\n\t])(?:(?:{_WHOSE}){{1,2}}|[mp]aternal )?"
+    rf"({_RELATION})(?:[,:]| is| was| [-\u2013]) \Z"
+)
 _OWNER_BEFORE = re.compile(r"([A-Za-z]+)['\u2019]s\s\Z")
-_PARENT_AFTER = re.compile(rf"['\u2019]s\s{cues.any_of(cues.PARENTS)}\b")
 _CLOSED = re.compile(r"[,.;)\n]| \(|\Z")
 _BREAK = re.compile(r"\n\s*\n|[.!?][\"'\u201d\u2019)]*\n|\t[^\t\n]*\n")
 _LIST_GOES_ON = re.compile(r", [A-Z][a-z]| and | & |['\u2019]s")
@@ -84,8 +87,6 @@ class Mention(NamedTuple):
     other_name: tuple[str, ...] = ()
     follows_word: bool = False
     """No comma or bracket sets it off, so a ``kin`` may be another person: "told mum Erin fell"."""
-    has_parent: bool = False
-    """It only says whose parent somebody is: "Craig Brannigan's mother"."""
 
     @property
     def is_full(self) -> bool:
@@ -107,8 +108,6 @@ def read_mentions(
         written = text[span.start : span.end]
         title, words = split_name(shorten_title(written) if span.detector == NAME else written)
         mention = Mention(span, words, form, *_read_cues(text, span, title), sentence, paragraph)
-        if _PARENT_AFTER.match(text, span.end):
-            mention = mention._replace(has_parent=True)
         if mention.kin and text[max(0, span.start - 2) : span.start].rstrip(" ").isalpha():
             mention = mention._replace(follows_word=not _KIN_AFTER.match(text, span.end))
         if span[:2] in row_kin and not mention.kin:

@@ -118,8 +118,6 @@ class _Namesakes:
                 return mention
             if mention.kin in person.cues:
                 continue
-            if mention.is_full and mention.has_parent and not just_named.get(person):
-                continue  # Records speak of a parent's parents, and seldom of a grandparent's.
             if mention.is_full:
                 namesake = names.get(mention.words)
             else:
