@@ -26,6 +26,12 @@ def test_entities_in_a_cell_are_read_as_their_characters(read, kind):
     assert f"Mr Hall: {MEANT}" in read(data).reading.text.replace("\u00a0", " ")
 
 
+def test_an_entity_that_was_escaped_again_is_read_too():
+    """Each system that a note passes through may escape it."""
+    exported = "O&amp;#39;Brien, Si&amp;amp;acirc;n, S&amp;LT; R&amp;amp;D"
+    assert read_entities(exported) == "O'Brien, Si\u00e2n, S&LT; R&D"
+
+
 @pytest.mark.parametrize(
     "typed",
     [

@@ -10,13 +10,17 @@ from html import unescape
 from html.entities import name2codepoint
 
 _ENTITY = re.compile(r"&(?:#\d{1,7}|#[xX][\dA-Fa-f]{1,6}|(?P<name>[A-Za-z][A-Za-z\d]{1,7}));")
+_ESCAPED_AGAIN = re.compile(r"&(?:amp;)+")
 _OF_MARKUP = frozenset(("amp", "apos", "gt", "lt"))
 _IN_WORDS = "LPZ"  # Unicode's classes of letters, punctuation and spaces
 
 
 def read_entities(text: str) -> str:
     """Return a cell's text with the character that each entity stands for."""
-    return _ENTITY.sub(_read_entity, text) if "&" in text else text
+    if "&" not in text:
+        return text
+    # Each system that a note passes through may escape it again: "O&amp;#39;Brien".
+    return _ENTITY.sub(_read_entity, _ESCAPED_AGAIN.sub("&", text))
 
 
 def _read_entity(entity: re.Match[str]) -> str:
