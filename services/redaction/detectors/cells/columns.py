@@ -28,6 +28,10 @@ _HIDDEN = "\nHidden rows\n"
 _MARGINS = 400  # characters that stand at the foot of a page and the head of the next
 _SIDE = 40  # rows of a table that has its headings down the side
 _TWO = 2
+_PARTS_OF_DATE = {
+    "day": "d", "date": "d", "dd": "d", "d": "d", "month": "m", "mth": "m", "mm": "m", "m": "m",
+    "year": "y", "yr": "y", "yyyy": "y", "yy": "y", "y": "y",
+}  # fmt: skip
 
 
 class Row(NamedTuple):
@@ -52,6 +56,30 @@ def _goes_on(text: str, last: Block, block: Block) -> bool:
     return alike or text[last.end : block.start] == _HIDDEN
 
 
+def _find_parts_of_birth(
+    speaking: Mapping[int, Heading], cells: Sequence[str]
+) -> dict[int, Heading]:
+    """Return a heading of birth for "Day" and "Month", if this row has them under a merged one."""
+    births = {at: said for at, said in speaking.items() if said.holds is Holds.BIRTH}
+    if not any(at < len(cells) and cells[at].lower() in _PARTS_OF_DATE for at in births):
+        return {}
+    dates: list[dict[str, int]] = [{}]  # the column of each part, for each date in the row
+    for at, cell in enumerate(cells):
+        part = _PARTS_OF_DATE.get(cell.lower())
+        if part is None or part in dates[-1]:
+            dates.append({})
+        if part:
+            dates[-1][part] = at
+    return {
+        at: said
+        for columns in dates
+        for column, said in births.items()
+        if column in columns.values()
+        for part, at in columns.items()
+        if part != "y"
+    }
+
+
 class Columns:
     """Reads the rows of one text; remembers what it made of a cell for as long as it lives."""
 
@@ -74,6 +102,8 @@ class Columns:
                 carried = last.speaking if last and goes_on else {}
                 last = Row(block, carried, (), {})
             cells = self.cells(block)
+            if parts := _find_parts_of_birth(last.speaking, cells):
+                last = last._replace(speaking={**last.speaking, **parts})
             top = not last.over and sum(map(bool, cells)) >= _TWO
             if top or not last.over or self._heads(cells):
                 below = [one for one in blocks[at + 1 : at + 2] if one.table == block.table]

@@ -145,6 +145,63 @@ def test_every_date_that_is_no_birth_reaches_the_reviewer(shape, seed):
     assert all(end in {"", start} for start, end in dates)
 
 
+MENTIONS_OF_BIRTH = (
+    "Date of birth corrected on the system.",
+    "DOB checked with Declan.",
+    "Birth certificate seen.",
+    "Tilly was born with a heart murmur, reviewed today.",
+    "Born addicted, says the neighbour of Tilly.",
+    "The birth was registered on {day}.",
+)
+ENTRIES = {
+    "list": ("", "{day} {sentence}\n"),
+    "numbered table": ("No.\tDate\tEvent\n", "1\t{day}\t{sentence}\n"),
+    "log": SHAPES["log"],
+    "table": SHAPES["table"],
+}
+
+
+@pytest.mark.parametrize("shape", ENTRIES)
+@pytest.mark.parametrize("seed", range(3))
+def test_an_entry_that_mentions_a_birth_keeps_its_date(shape, seed):
+    """So does the entry under it."""
+    chance = random.Random(f"{shape} {seed}")
+    sentences = chance.sample(MENTIONS_OF_BIRTH * 2, 12)
+    days = sorted(chance.sample(list_ordinary_days(), 12))
+    text, entry = ENTRIES[shape]
+    form = chance.choice(FORMATS)
+    for day, sentence in zip(days, sentences, strict=True):
+        written = day.strftime(form)
+        text += entry.format(day=written, sentence=sentence.format(day=written))
+    copy, dates = read_as("REVIEWER", text)
+    assert "[date" not in copy
+    assert [start for start, _ in dates] == list(map(str, days)), copy
+
+
+@pytest.mark.parametrize("shape", ["list", "table"])
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "Aunt gave birth to a girl; Tilly stayed with Declan.",
+        "Baby born with the cord round his neck, Tilly was told.",
+        "Tilly's cousin was born with a heart murmur.",
+        "Born addicted and moved to the ward.",
+        "Born addicted. Tilly was told.",
+        "Declan born with a heart murmur.",
+        "Tilly born at 39 weeks.",
+        "(DOB) was given by the lodger.",
+    ],
+)
+def test_an_entry_that_may_be_dated_by_a_birth_stays_guarded(shape, sentence):
+    """A baby may be called after his father, and the register may have the wrong day."""
+    text, entry = ENTRIES[shape]
+    text += entry.format(day="01/03/2026", sentence="Home visit.")
+    text += entry.format(day="17/03/2026", sentence=sentence)
+    copy, dates = read_as("REVIEWER", text)
+    assert "17/03" not in copy
+    assert ("2026-03-17", "") not in dates
+
+
 @pytest.mark.parametrize(
     ("audience", "wanted"),
     [("OWN", "2026-05-27"), ("REVIEWER", "2026-05-27"), ("PANEL", "[Day 0 - 5]")],
@@ -207,6 +264,11 @@ def test_an_old_date_after_a_name_is_hidden_with_its_repeats_and_not_called_a_bi
         ("Name\tDOB_DD\tDOB_MM\tDOB_YYYY\nKyle Brennan\t19\t6\t1984\n", "\t6\t"),
         ("Name\tBirth day\tBirth month\tBirth year\nKyle Brennan\t19\t6\t1984\n", "\t6\t"),
         ("Name\tDOB_DD\tDOB_MM\tDOB_YYYY\nKyle Brennan\t19\tJun\t1984\n", "\tJun\t"),
+        ("Name\tDate of birth\t\t\n\tDay\tMonth\tYear\nKyle Brennan\t19\tJun\t1984\n", "\tJun\t"),
+        ("Name\t\tDOB\t\n\tDD\tMM\tYYYY\nKyle Brennan\t19\t06\t1984\n", "\t19\t"),
+        ("Seen 03/03/2026.\nKyle Brennan\n19/06/1984 DOB confirmed.\n", "19/06"),
+        ("01/03/2026 Home visit.\n17/03/2026 is the DOB given by the lodger.", "17/03"),
+        ("The birth was registered as 03/03/2026.", "03/03"),
     ],
 )
 def test_what_only_looks_like_an_ordinary_date_or_a_count_is_hidden(text, hidden):
@@ -228,6 +290,14 @@ def test_a_date_beside_other_figures_stays_and_passes_the_verifier(text):
     """Its year and the figures after it may read as a birth."""
     assert read_as("REVIEWER", text)[0] == text
     assert pipeline.prove("copy.txt", text.encode(), REGISTER, Audience.parse("REVIEWER"), []).clean
+
+
+def test_a_heading_of_birth_does_not_reach_the_parts_of_the_next_date():
+    """Both are merged over a day, a month and a year."""
+    headings = "Name\tDOB\t\t\tSeen\t\t\n\tDay\tMonth\tYear\tDay\tMonth\tYear\n"
+    copy, _ = read_as("REVIEWER", f"{headings}Kyle Brennan\t19\t06\t1984\t14\t11\t2025\n")
+    assert "\t06\t" not in copy
+    assert "\t14\t11\t2025" in copy
 
 
 def test_an_age_under_a_heading_for_birth_or_age_stays():

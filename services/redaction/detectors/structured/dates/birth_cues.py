@@ -6,9 +6,11 @@ where the text shows that it speaks of something else, because a mistake there w
 """
 
 import re
+from collections.abc import Collection
 from enum import Enum, auto
 
 from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.structured.dates.entry_dates import heads_an_entry
 from services.redaction.detectors.word_lists import cues, heads
 from services.redaction.detectors.word_lists.function_words import (
     ADVERBS,
@@ -66,12 +68,15 @@ _BEFORE_WORD_AFTER = re.compile(
 _TELLS_OF_BIRTH = re.compile(
     r"\b(?:(?:still)?born\b(?! in\b)|gave birth\b|(?<!date of )birth of\b)"
 )
+_DESCRIBES_CHILD = re.compile(r" (?:with(?:out)?|[a-z]+ed)\b")  # after "born"
+_CLAUSE_END = re.compile(r"[\n\t.;]")
 _NEXT_VALUE = re.compile(r"[\s=-]{0,4}(?:(?:is|was|on) )*(?P<value>[^\n\t;()]{0,24})")
 
 _AS_A_TIME = re.compile(r"\b(?:from|since|at|before|until) \Z")
 _KIN = cues.any_of(cues.KIN | {"family", "parent"})
 _NAMES_A_RELATIVE = re.compile(rf"[ -]{_KIN}(?:s|'s)?\b")
 _NAMES_A_SERVICE = re.compile(r"[ -](?:visit|contact|review|plan|control)s?\b")
+_IS_REGISTERED = re.compile(r" (?:(?:was|is|ha[sd] been|will be) )?registered (?:by [\w' -]+ )?on ")
 _JOINS_A_LIST = re.compile(r"(?i)[,&]|\b(?:and|or|to)\b")
 _LEADS_A_DATE = re.compile(r"\b(?:on|in|by|from|since|until|for) \Z")
 _CHILDBIRTH = re.compile(
@@ -103,8 +108,11 @@ _NAMED_EARLIER = re.compile(
 """The thing delivered, where more than an auxiliary stands between it and the verb."""
 
 
-def read_cue(text: str, low: str, start: int, end: int) -> Cue:
-    """Return what the words around ``text[start:end]`` make of it. ``low`` is in lower case."""
+def read_cue(text: str, low: str, start: int, end: int, born_earlier: Collection[str] = ()) -> Cue:
+    """Return what the words around ``text[start:end]`` make of it. ``low`` is in lower case.
+
+    ``born_earlier`` are the names of children who are known to have been born well before it.
+    """
     first = max(0, start - _REACH)
     nearby = low[first : end + _IN_A_CLAUSE]
     if not any(letters in nearby for letters in _TRACES):
@@ -115,11 +123,12 @@ def read_cue(text: str, low: str, start: int, end: int) -> Cue:
     words = list(_WORD_OF_BIRTH.finditer(low, first, start))
     if words and _announces(text, low, words[-1], start):
         return Cue.DUE_DATE if words[-1]["due"] else Cue.BIRTH
-    after = _read_word_after(low, end)
+    after = _read_word_after(text, low, start, end)
     if after is not Cue.NONE:
         return after
     is_meant = any(_may_be_meant(text, low, word, start, end) for word in words)
-    return Cue.UNCLEAR if is_meant or _dates_a_birth_after_it(text, low, end) else Cue.NONE
+    is_unclear = is_meant or _dates_a_birth_after_it(text, low, end, born_earlier)
+    return Cue.UNCLEAR if is_unclear else Cue.NONE
 
 
 def is_listed_with(text: str, birth_end: int, start: int) -> bool:
@@ -132,7 +141,7 @@ def is_listed_with(text: str, birth_end: int, start: int) -> bool:
     return not has_own_label and not any(map(_is_verb, _LETTERS.findall(gap.lower())))
 
 
-def _dates_a_birth_after_it(text: str, low: str, end: int) -> bool:
+def _dates_a_birth_after_it(text: str, low: str, end: int, born_earlier: Collection[str]) -> bool:
     """Return whether a date heads a row or a sentence about a birth: "On 3 May she gave birth"."""
     word = _TELLS_OF_BIRTH.search(low, end, end + _IN_A_CLAUSE)
     if word is None:
@@ -141,7 +150,31 @@ def _dates_a_birth_after_it(text: str, low: str, end: int) -> bool:
     _, stop = next(split_sentences(row, layout=Layout.PARAGRAPH), (0, 0))
     if end + stop < word.end() or any(found.read.month for found in find_dates(row[:stop])):
         return False  # it is in another sentence, or has a date of its own
-    return not _tells_of_another_event(text[end : word.start()])
+    lead, rest = text[end : word.start()], text[word.end() : end + stop]
+    if word[0] == "born" and _recalls_earlier_birth(lead, rest, born_earlier):
+        return False
+    return not _tells_of_another_event(lead)
+
+
+def _recalls_earlier_birth(lead: str, rest: str, born_earlier: Collection[str]) -> bool:
+    """Return whether the words around "born" give an older child's history: "Tia was born with".
+
+    A bare "Tia born" stays in doubt, because the register may have the wrong day.
+    """
+    rest = _read_clause(rest, 0)
+    describes = _DESCRIBES_CHILD.match(rest)
+    if _CHILDBIRTH.search(lead + rest) or not (describes or _tells_of_another_event(rest)):
+        return False
+    subject = re.sub(r"^[\W\d]+| was $", "", lead.rpartition("\t")[2]).strip()
+    if subject:
+        return subject in born_earlier
+    # Without a subject, it is about the child with whose name it ends.
+    return bool(describes) and rest.endswith(tuple(f" of {name}" for name in born_earlier))
+
+
+def _read_clause(text: str, start: int) -> str:
+    """Return the words from here to the end of their clause or cell."""
+    return _CLAUSE_END.split(text[start : start + _REACH], maxsplit=1)[0]
 
 
 def _announces(text: str, low: str, word: re.Match[str], start: int) -> bool:
@@ -165,7 +198,7 @@ def _announces(text: str, low: str, word: re.Match[str], start: int) -> bool:
     return bool(_HOW_BORN.fullmatch(gap)) and not has_clause and not _has_day(gap)
 
 
-def _read_word_after(low: str, end: int) -> Cue:
+def _read_word_after(text: str, low: str, start: int, end: int) -> Cue:
     """Return what a word after the date makes of it: "12 March 1994 (DOB)"."""
     word = _WORD_AFTER.match(low, end)
     if word is None:
@@ -175,9 +208,19 @@ def _read_word_after(low: str, end: int) -> Cue:
     opens_with_date = value[:1].isalnum() and parse_date(" ".join(value.split()[:2])).month
     if value.startswith(":") or opens_with_date:
         return Cue.NONE  # "Seen 02/10/2024 DOB 03/05/2019": the label has a date of its own
+    if not word["birthday"] and _opens_own_clause(low, word):
+        return Cue.NONE if heads_an_entry(text, start, end) else Cue.UNCLEAR
     if not _BEFORE_WORD_AFTER.fullmatch(word["gap"]):
         return Cue.UNCLEAR
     return Cue.BIRTHDAY if word["birthday"] else Cue.BIRTH
+
+
+def _opens_own_clause(low: str, label: re.Match[str]) -> bool:
+    """Return whether a label after a date is the subject of a verb: "3 May DOB checked"."""
+    if not re.fullmatch(r"[\d\s:,-]*", label["gap"].rpartition("\t")[2]):
+        return False  # "3 May (DOB) was given", "3 May is the DOB given"
+    clause = _read_clause(low, label.end())
+    return any(map(_is_verb, _LETTERS.findall(clause)))
 
 
 def _may_be_meant(text: str, low: str, word: re.Match[str], start: int, end: int) -> bool:
@@ -199,7 +242,10 @@ def _may_be_meant(text: str, low: str, word: re.Match[str], start: int, end: int
         else:
             is_other = _tells_of_another_event(lead) and _gives_a_time(lead)
         is_below = not gap.strip(" \t\n:")  # a form's answer, under its label
-        return (is_close or is_below) and not is_other
+        is_next_entry = (
+            is_close and not is_below and "\n" in gap and heads_an_entry(text, start, end)
+        )
+        return (is_close or is_below) and not (is_other or is_next_entry)
     if is_close:
         return True
     # "DOB wrong on the system, should be"
@@ -230,6 +276,8 @@ def _speaks_of_something_else(text: str, low: str, word: re.Match[str], start: i
     if not word["birth"]:
         return False
 
+    if _IS_REGISTERED.fullmatch(gap.lower()):
+        return True
     if _AS_A_TIME.search(low, max(0, word.start() - _CLOSE), word.start()):
         # "registered from birth and seen on", but not "registered from birth on"
         has_ended = _find_new_sentence(text, word, start, Layout.WRAPPED)

@@ -8,7 +8,7 @@ a birth.
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import date
+from datetime import date, timedelta
 from functools import lru_cache
 from itertools import chain
 
@@ -55,6 +55,7 @@ from shared.text.numbers import ORDINAL
 
 NAME = "dates"
 _LONG = 7  # letters; two slips in a month as long leave it to be known
+_NEWBORN = timedelta(days=31)  # Records may differ by some days on when a child was born.
 
 _BORN = ("born", "birth", "dob", "d.o.b", "d o b", "b.", "edd", "deliver", "d of b")
 _BORN_SHORT = re.compile(
@@ -93,7 +94,7 @@ class DateDetector:
         written, text = text, mended(text)
         low = lowered(text)
         dates = [*numbered(text, births), *worded(text, low)]
-        found = _follow_lists(text, low, [_span(text, low, one, births) for one in dates])
+        found = _follow_lists(text, low, [_span(text, low, one, births, register) for one in dates])
         days = [span for span, one in zip(found, dates, strict=True) if one.read.day]
         names = {word for one in register.entries for name in one.names for word in name.split()}
         spoken = list(ages(text, low, names))
@@ -101,9 +102,9 @@ class DateDetector:
         if written is not text:  # "6l5/03": mending takes the stroke for a figure
             held += written_births(written, births)
         found += [_held(mention, births) for mention in held]
-        found += [_span(text, low, Found(*one, 0.85), births) for one in spoken_days(low)]
+        found += [_span(text, low, Found(*one, 0.85), births, register) for one in spoken_days(low)]
         months = chain(_roman_months(text), _slipped_months(text), _in_boxes(text))
-        found += [_span(text, low, one, births) for one in months]
+        found += [_span(text, low, one, births, register) for one in months]
         own = (one for one in spoken if not is_nobodys_age(text, one.start, one.end))
         return [*found, *spoken, *revealed(text, days, own), *_beside_words(text, low, found)]
 
@@ -213,7 +214,7 @@ def _birthdays(text: str, low: str) -> Iterator[tuple[int, int]]:
             yield day.span("day" if day["day"] else "feast")
 
 
-def _span(text: str, low: str, found: Found, births: Births) -> Span:
+def _span(text: str, low: str, found: Found, births: Births, register: Register) -> Span:
     """Return a date as a registered birth, as what the words around it say, or as ordinary."""
     start, end, read, sure = found
     cue = read_cue(text, low, start, end)
@@ -222,6 +223,8 @@ def _span(text: str, low: str, found: Found, births: Births) -> Span:
     if births.days and (owners := _find_owners(text[start:end], read, births.days, near=near)):
         sure = 0.97 if read.exact() else max(0.6, min(sure, 0.75))
         return _birth_span(start, end, BIRTH, sure, owners)
+    if cue is Cue.UNCLEAR and (day := read.exact()):
+        cue = read_cue(text, low, start, end, _list_born_earlier(register, day))
     if cue is Cue.NONE:
         return Span(start, end, Category.DATE, "date", Reason.QUASI_ID, NAME, sure)
     if cue is Cue.UNCLEAR:
@@ -229,6 +232,16 @@ def _span(text: str, low: str, found: Found, births: Births) -> Span:
     # Without a year, a birthday is the day and month of the birth.
     label = BIRTH if cue is Cue.BIRTHDAY and not read.year else _LABELS[cue]
     return _birth_span(start, end, label, 0.93 if read.month else 0.7)
+
+
+def _list_born_earlier(register: Register, day: date) -> set[str]:
+    """Return the names and first names that only children born well before a day have."""
+    earlier, others = set[str](), set[str]()
+    for entry in register.entries:
+        is_earlier = entry.is_child and entry.dob and day - entry.dob > _NEWBORN
+        names = earlier if is_earlier else others
+        names.update(entry.names, (name.partition(" ")[0] for name in entry.names))
+    return earlier - others
 
 
 def _follow_lists(text: str, low: str, spans: Sequence[Span]) -> list[Span]:
