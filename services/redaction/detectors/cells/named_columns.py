@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from services.redaction.detectors.cells.kinds import Column
 from services.redaction.detectors.entities.places.organisations import (
+    CLASS_FIELD,
     is_name_of_class,
     make_school_class,
 )
@@ -21,7 +22,7 @@ _CONFIDENCE = 0.85
 def find_under_heading(column: Column) -> Iterator[Span]:
     """Yield each login, or each name of a school's class, in a column that is headed so."""
     heading = " ".join(words_of(column.title))
-    if heading in {"class", "class name"}:
+    if re.fullmatch(CLASS_FIELD, heading):
         named = [place for place, cell in column.cells.items() if is_name_of_class(cell)]
         yield from (make_school_class(*place)._replace(detector=_NAME) for place in named)
     elif _ASKS_FOR_LOGIN.fullmatch(heading):

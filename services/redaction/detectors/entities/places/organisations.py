@@ -101,7 +101,20 @@ _CLASS = re.compile(r"(?:class|Class|CLASS)\b")
 _BEFORE_CLASS = re.compile(
     r"(?P<year>\b(?:Y(?:ear |r ?)?\d|Reception)(?:, | \(| - ))?\b(?P<name>[A-Z][A-Za-z]{2,}) \Z"
 )
-_AFTER_CLASS = re.compile(r": *(?P<name>[A-Z][A-Za-z]{2,})\b")
+CLASS_FIELD = r"class(?: name)?|(?:reg(?:istration)?|form|tutor) (?:group|class)"
+"""What a school's records call the field for a pupil's class."""
+# "3RW", "Y2B", "10X1", but no hour and no ordinal
+_CLASS_CODE = r"(?!\d+(?:[AP]M|HRS?)\b|1ST|2ND|3RD)Y?(?:1[0-3]|[1-9])[A-Z]{1,3}\d?"
+_CLASS_NAME = rf"(?:{_CLASS_CODE}|[A-Z][A-Za-z]{{2,}})(?![\w'-])"
+_ANNOUNCED_CLASS = re.compile(
+    rf"\b(?:(?i:{CLASS_FIELD})(?::\s?|[ \t](?={_CLASS_CODE}))"
+    r"|(?:(?i:his|her|their|my|new)|\w+'s) class (?:is|was)(?: called)?"
+    r"|(?:Y(?:ear |r ?)?\d\d?|Reception) \((?=\w+\)))"
+    rf" *(?P<name>{_CLASS_NAME})"
+)
+_NEXT_CLASS = re.compile(rf"(?:,| to| into| and| then| or) (?P<name>{_CLASS_CODE})\b")
+_IN_A_CLASS = re.compile(rf"\b(?:in|into|to|from|joined|left) (?P<name>{_CLASS_CODE})\b")
+_TERMS = MONTH_NAMES | {"spring", "summer", "autumn", "winter"}
 _SUBJECTS = PEOPLES | HOME_PEOPLES | heads.COMMON_KINDS
 _LONGEST_CLASS = 40  # characters, with the year before it
 
@@ -120,15 +133,30 @@ def school_classes(text: str) -> Iterator[Span]:
     """Yield each class that has a name of its own: "Kestrel class", but not "Maths class"."""
     for kind in _CLASS.finditer(text):
         before = _BEFORE_CLASS.search(text, max(0, kind.start() - _LONGEST_CLASS), kind.start())
-        after = _AFTER_CLASS.match(text, kind.end())
         if before and (before["year"] or is_name_of_class(before["name"])):
             yield make_school_class(before.start("name"), kind.end())
-        elif after and is_name_of_class(after["name"]):
-            yield make_school_class(*after.span("name"))
+
+    places = set(_find_announced_classes(text))
+    names = {text[start:end] for start, end in places}
+    repeats = _IN_A_CLASS.finditer(text) if names else ()
+    places.update(found.span("name") for found in repeats if found["name"] in names)
+    yield from (make_school_class(*place) for place in sorted(places))
+
+
+def _find_announced_classes(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the place of each class that words announce, and of the codes listed after it."""
+    for first in _ANNOUNCED_CLASS.finditer(text):
+        is_term = first["name"].lower() in _TERMS and "(" in first[0]  # "Year 3 (Autumn)"
+        found = first if is_name_of_class(first["name"]) and not is_term else None
+        while found:
+            yield found.span("name")
+            found = _NEXT_CLASS.match(text, found.end())
 
 
 def is_name_of_class(word: str) -> bool:
-    """Return whether a word with a capital is what classes are called after, and is no subject."""
+    """Return whether a word is a class's code, or what classes are called after and no subject."""
+    if re.fullmatch(_CLASS_CODE, word):
+        return True
     low = word.lower()
     if not (word.isalpha() and word[0].isupper()) or low in _SUBJECTS:
         return False
@@ -138,7 +166,7 @@ def is_name_of_class(word: str) -> bool:
 
 def make_school_class(start: int, end: int) -> Span:
     """Return the proposal for a class's name at this place."""
-    return Span(start, end, Category.SCHOOL, "School Class", Reason.DIRECT_ID, NAME, 0.7)
+    return Span(start, end, Category.SCHOOL, "School Class", Reason.DIRECT_ID, NAME, 0.8)
 
 
 class BodyRules(Run):

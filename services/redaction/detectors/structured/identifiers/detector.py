@@ -29,6 +29,7 @@ from services.redaction.detectors.structured.identifiers.telephones import (
 from services.redaction.detectors.structured.ocr_repair import mended
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.rescan import again
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.detectors.word_lists.helplines import HELPLINES
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span
@@ -69,6 +70,7 @@ _KEPT_BEFORE = re.compile(
 _COUNTS = re.compile(
     r"[0-9.\t]+"
 )  # figures in cells of their own are one number only by a check digit
+_NUMBERED_PARAGRAPH = re.compile(r"(?<![^\n])[A-Z]\d\d? (?P<word>[A-Z]{3})(?=[ .,:;])")
 _YEAR = 4
 _BEFORE_COUNTS = (
     *(f"{m} " for m in MONTHS), " in ", " of ", " the ", " and ", " to ", " since ", " until ", " from ", " on ",
@@ -293,11 +295,19 @@ def _by_shape(text: str, start: int, end: int, best: dict[tuple[int, int], Readi
             continue
         if "\t" in value and _COUNTS.fullmatch(value) and not (row.check and row.check(value)):
             continue
+        if row.category is Category.VEHICLE and _numbers_a_paragraph(text, *place):
+            continue
         if row.wary and _KEPT_BEFORE.search(text, max(0, place[0] - 28), place[0]):
             continue
         sure = row.passed if row.check and row.check(value) else row.confidence
         if known is None or known.sure < sure:
             best[place] = Reading(*place, row, sure)
+
+
+def _numbers_a_paragraph(text: str, start: int, end: int) -> bool:
+    """Return whether an old plate's shape is a paragraph's number and an abbreviation: "C7 NFA"."""
+    found = _NUMBERED_PARAGRAPH.match(text, start)
+    return found is not None and found.end() == end and found["word"] in ACRONYMS
 
 
 def _find_telephones(text: str) -> Iterator[Reading]:

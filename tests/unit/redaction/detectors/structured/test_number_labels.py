@@ -38,6 +38,10 @@ COUNTS = ",".join("4201366520143524")  # They pass the check of a card's number.
         "Spoke to the police\t1430",
         "Examination: BP 104/62 P 96 reg.",
         "Obs 104/62 P 96, settled.",
+        "Weights 3450 3610 3820 g.",
+        "D7 Weights 3450 3610 3820 g. EPDS scores 07 12 15 09 11.",
+        "EPDS scores 07 12 15 09 11 over five visits.",
+        "C7 NFA. Obs stable.",
         "Saved 2023-06-12T09:15:42.318Z by the system.",
         "He did not know the password, so we kept her with us.",
         "The password is held by the office. A new password was agreed.",
@@ -206,7 +210,48 @@ def test_the_name_of_a_class_goes(text):
     assert "Kestrel" not in write_copy(text)
 
 
+@pytest.mark.parametrize(
+    ("text", "copy"),
+    [
+        ("Her class is Kingfishers.", "Her class is [School Class 1]."),
+        ("She is in Year 3 (Oak).", "She is in Year 3 ([School Class 1])."),
+        (
+            "She moved from class 2B to 4HT. Now in 4HT.",
+            "She moved from class [School Class 1] to [School Class 2]. Now in [School Class 2].",
+        ),
+        (table("Form group,7KL"), table("Form group,[School Class 1]")),
+        (
+            table("Year,Class,Reg group", "3,3RW,Oak", "2,2B,Y2B"),
+            table(
+                "Year,Class,Reg group",
+                "3,[School Class 1],[School Class 2]",
+                "2,[School Class 3],[School Class 4]",
+            ),
+        ),
+    ],
+)
+def test_a_class_reads_as_a_class(text, copy):
+    """Whether it has a name or a code."""
+    assert write_copy(text) == copy
+
+
+@pytest.mark.parametrize(
+    ("text", "hidden"),
+    [
+        ("For the scores 07700 900417 is the line.", "900417"),
+        ("Ring 07 70 09 00 41 7 g", "70 09"),
+        ("He drove off in C7 NFA.", "NFA"),
+        ("C7 XKP was parked outside.", "XKP"),
+    ],
+)
+def test_a_number_that_only_resembles_evidence_goes(text, hidden):
+    """A telephone number is no row of scores, and a number plate no numbered paragraph."""
+    assert hidden not in write_copy(text)
+
+
 def test_a_lesson_is_no_name_of_a_class():
     """Nor is a stage or a kind of drug."""
     text = "She missed Maths class, an English class and her Reception class. Class A was found."
+    text += " She left class 10AM. His class was Maths."
     assert write_copy(text) == text
+    assert "School Class" not in write_copy("Her class is Year 3 (Autumn).")
