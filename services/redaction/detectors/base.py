@@ -45,6 +45,7 @@ from services.redaction.detectors.ner.judging import (
 from services.redaction.detectors.ner.marks import spare_marks
 from services.redaction.detectors.ner.name_breaks import split_names
 from services.redaction.detectors.ner.name_kinds import label_guesses
+from services.redaction.detectors.ner.page_numbers import spare_page_numbers
 from services.redaction.detectors.ner.scores import Model
 from services.redaction.detectors.ner.spelt_out import add_spelt_out
 from services.redaction.detectors.ner.spreading import find_mentions, list_names
@@ -155,6 +156,7 @@ def detect(
         spans = lower_weak_guesses(text, list(drop_name_labels(text, spans)), scores)
         spans = spare_codes(text, spans, found, scores, tables)
         spans += list(complete_joined_names(text, spans))
+        spans = list(spare_page_numbers(text, spans))
         spans = spare_marks(text, spans, register)  # the model's, before they are sought elsewhere
         if scores and _asks_judge.get():
             spans = set_aside_plain_cells(text, spans, found, tables)

@@ -417,6 +417,8 @@ class _Table:
         at = bisect_right(excused, span.start, key=_START) - 1
         if at < 0 or span.end > excused[at][1] or span.entry or span.detector == "register":
             return False
+        if span.rule == "initialled" and span[:2] != excused[at]:
+            return False  # "PN had left" is all everyday words, but the text names a Priya Nair
         return span.category in self.excused[excused[at]]
 
     def _born(self, span: Span) -> Span:

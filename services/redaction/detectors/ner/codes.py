@@ -113,7 +113,11 @@ def _find_codes(text: str, tables: Tables) -> Iterator[Range]:
 
 def _find_field_names(text: str, row: Row) -> Iterator[Range]:
     """Yield a database's short names for its fields: "DECOM" beside "PLACE_PROVIDER"."""
-    if not any(headings.is_field(text[start:end]) for start, end in row.own):
+    if not row.own:
+        return
+    joined = ["_" in text[start:end] for start, end in row.block.cells]  # "PER_ID", "DOB_DD"
+    has_field = any(headings.is_field(text[start:end]) for start, end in row.own)
+    if not has_field and joined.count(True) <= joined.count(False):
         return
     for start, end in row.block.cells:
         cell = text[start:end]

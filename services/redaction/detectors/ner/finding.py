@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from services.redaction.detectors.cells.headings import is_field
 from services.redaction.detectors.cells.rows import rows_of
+from services.redaction.detectors.entities.names.shape import NO_NAME
 from services.redaction.detectors.ner.scores import BELIEVED, DOUBTED, MOST, Score, Scores
 from services.redaction.detectors.ner.words import (
     has_article,
@@ -27,7 +28,7 @@ from services.redaction.detectors.ner.words import (
     is_verb,
 )
 from services.redaction.detectors.scoring.allow_list import public_ranges
-from services.redaction.detectors.scoring.context import before, judge
+from services.redaction.detectors.scoring.context import before, judge, opens_sentence
 from services.redaction.detectors.scoring.false_names import without_false_names
 from services.redaction.detectors.scoring.language import foreign_sentences
 from services.redaction.detectors.scoring.placeholders import is_optional_ending
@@ -53,6 +54,8 @@ _POSSIBLE, _CERTAIN = 0.25, 0.9  # of the model's score
 _SHORT = 4  # letters of a name that may well be some abbreviation too
 _INITIALS = 2  # letters that are as likely somebody's as an abbreviation
 _REACH = 80  # characters of a sentence on either side of a word
+_SPELT = re.compile(r"[B-DF-HJ-NP-TV-XZ]{4,}")  # too long for initials, and no word: "PDSN"
+_PAGE = 3000  # characters
 _HYPHENED = re.compile(r"[a-z]-[a-z]")
 _KEPT = COUNTRIES | COUNTRY_PHRASES | HOME | PEOPLES
 _JOINS = re.compile(r"\.? ?|[-'\u2019]")
@@ -150,13 +153,35 @@ def _judge_word(text: str, said: Score, scores: Scores) -> Span | None:
         kind, sure = _ANYTHING, said.named / 2
         # Where capitals are in use, the rules have judged every unknown word.
         plain = unknown and (text[start:end].istitle() or is_small_among_capitals(text, start, end))
+        is_abbreviation = text[start:end] in ACRONYMS and not is_shouted(text, start, end)
+        plain = plain or (is_abbreviation and not is_cued(text, start, end))  # "ED record"
     else:
         return None
     shouted = text[start:end] in ACRONYMS and len(low) > _INITIALS and not is_cued(text, start, end)
     term = is_term(low) and (acronym or shouted or len(low) > _SHORT or said.person < _CERTAIN)
     span = _make_span(said, kind, min(MOST, max(DROP_BELOW, sure)))
     spared = plain or term or public_ranges(text).holds(start) or is_optional_ending(span, text)
+    spared = spared or _is_outvoted(text, said, scores)
     return span._replace(confidence=LISTED) if spared or _is_written_as_word(text, said) else span
+
+
+def _is_outvoted(text: str, said: Score, scores: Scores) -> bool:
+    """Return whether an everyday word opens a note, and is nobody in most of its places.
+
+    "Case transferred" stands among several rows of "Case note".
+    """
+    written = text[said.start : said.end]
+    low = fold_word(written)
+    if low not in NO_NAME or is_given_name(low) or said.person >= _CERTAIN:
+        return False
+    previous, marks = before(text, said.start)
+    opens = opens_sentence(previous, marks) or "\t" in marks
+    if not opens or is_cued(text, said.start, said.end):
+        return False
+    first = max(0, said.start - _PAGE)
+    places = re.compile(rf"\b{re.escape(written)}\b").finditer(text, first, said.end + _PAGE)
+    doubts = [scores.find_best(*place.span()).person < DOUBTED for place in places]
+    return doubts.count(True) > doubts.count(False)
 
 
 def _is_written_as_word(text: str, said: Score) -> bool:
@@ -193,6 +218,8 @@ def _find_beside(text: str, free: Iterable[Score], people: Sequence[Span]) -> It
         if said.start in starts or not (follows or leads):
             continue
         if is_function_word(low) or is_term(low) or is_verb(low):
+            continue
+        if leads and _SPELT.fullmatch(text, said.start, said.end):
             continue
         named = said.named >= _POSSIBLE and (is_listed_name(low) or text[said.start].isupper())
         if named or said.person >= DOUBTED:

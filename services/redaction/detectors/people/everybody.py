@@ -2,6 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Sequence
+from datetime import date
 
 from rapidfuzz.distance import OSA
 
@@ -122,7 +123,8 @@ class Everybody:
         self, entries: Iterable[Entry], strangers: Iterable[Person], apart: Collection[str] = ()
     ) -> None:
         self._apart = apart
-        people = (one for one in entries if one.kind is EntryKind.PERSON)
+        people = [one for one in entries if one.kind is EntryKind.PERSON]
+        self._births = {entry.label: entry.dob for entry in people}
         self.registered = {one.label: describe_entry(one) for one in people}
         self._by_word: dict[str, list[Person]] = defaultdict(list)
         for one in self.registered.values():
@@ -179,6 +181,10 @@ class Everybody:
             return False
         as_registered = self._without_other_names.get((person.entry, person.form), person)
         return as_registered.may_be_namesake(mention.words)
+
+    def is_born_on(self, person: Person, days: Collection[date]) -> bool:
+        """Return whether the register gives one of some days as a person's birth."""
+        return self._births.get(person.entry) in days
 
     def may_be_borrowed(self, mention: Mention, person: Person) -> bool:
         """Return whether a whole name outside its field shares no word with its user's own.

@@ -3,6 +3,7 @@
 import re
 from bisect import bisect_right
 from collections.abc import Iterable, Sequence
+from datetime import date
 from itertools import chain
 from typing import NamedTuple
 
@@ -20,6 +21,7 @@ from services.redaction.detectors.registered.naming import NAME
 from services.redaction.detectors.registered.titled import shorten_title
 from services.redaction.detectors.structured.dates.nominals import NOMINAL
 from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.domain.dates.birth_dates import list_days
 from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.names.name_forms import NameForm
 from services.redaction.domain.names.person_labels import forms_in
@@ -41,6 +43,10 @@ _ENDS_CELL = re.compile(r"[\t\n]|\Z")
 _ENDS_ENTRY = re.compile(r"[;.\t\n]|,? [(\d-]|\Z")
 _LINE_NUMBER = re.compile(r" *\n\s*(\d{1,4})\.?\s+")
 _NUMBERED_PROSE = re.compile(r" *(\d{1,4})\.?\s.*\b[a-z]+,? ")
+_DATE_AFTER = re.compile(
+    r"(?i)[ ,(\t]{1,3}(?:(?:b|born(?: on)?|d\.?o\.?b|date of birth)[.: ]{1,3})?"
+    r"(\d\d?(?:st|nd|rd|th)?[ ./-]\w{1,9}[ ./-]\d{2,4})\b"
+)
 _MAIL_ADDRESS = re.compile(r"(?: \([^()\n]*\))?(\"?) ?<([^<>@\s]+)@")
 
 
@@ -74,6 +80,8 @@ class Mention(NamedTuple):
     other_name: tuple[str, ...] = ()
     follows_word: bool = False
     """No comma or bracket sets it off, so a ``kin`` may be another person: "told mum Erin fell"."""
+    days_after: tuple[date, ...] = ()
+    """The days that a date straight after it may mean."""
 
     @property
     def is_full(self) -> bool:
@@ -96,6 +104,8 @@ def read_mentions(
         mention = Mention(span, words, form, *_read_cues(text, span, title), sentence, paragraph)
         if mention.kin and text[max(0, span.start - 2) : span.start].rstrip(" ").isalpha():
             mention = mention._replace(follows_word=not _KIN_AFTER.match(text, span.end))
+        if dated := _DATE_AFTER.match(text, span.end):
+            mention = mention._replace(days_after=tuple(list_days(dated[1])))
         found.append(mention)
         done = span.end
     mentions = _join_halves(text, list(found))

@@ -51,6 +51,7 @@ def resolve_mentions(
     _demote_by_title(mentions, fits)
     sure = [_find_only(its) for its in fits]
     present = set(filter(None, sure))
+    in_full = {who for one, who in zip(mentions, sure, strict=True) if one.is_full}
     beside = {(one.sentence, who) for one, who in zip(mentions, sure, strict=True)}
     as_typed = _list_names_as_typed(mentions, fits)
     namesakes = _Namesakes(mentions, fits, everybody)
@@ -78,7 +79,11 @@ def resolve_mentions(
         if only and mention.is_full:
             last[only] = mention
             doubted[only] = namesake
-        is_unlikely = all(_is_unlikely(mention, one, its[one]) for one in left)
+        is_unlikely = all(
+            _is_unlikely(mention, one, its[one])
+            or (one not in in_full and _lacks_title(mention, one))
+            for one in left
+        )
         # One sentence that has the same names in two orders speaks of two people.
         is_second = (
             only is not None
@@ -96,12 +101,20 @@ class _Namesakes:
     ) -> None:
         self._doubted: set[tuple[Person, Mention]] = set()
         self._by_name: dict[Person, dict[tuple[str, ...], Mention]] = defaultdict(dict)
+        with_birth = {
+            (person, mention.words)
+            for mention, fitting in zip(mentions, fits, strict=True)
+            for person in fitting
+            if everybody.is_born_on(person, mention.days_after)
+        }
         for mention, fitting in zip(mentions, fits, strict=True):
             # "Her grandfather" puts no doubt on the father if the register has the grandfather too.
             if not mention.is_full or (len(fitting) > 1 and _select_by_cue(mention, fitting)):
                 continue
             for person in fitting:
-                if everybody.may_be_namesake(mention, person) or _is_other_kin(mention, person):
+                is_settled = (person, mention.words) in with_birth
+                differs = not is_settled and everybody.may_be_namesake(mention, person)
+                if differs or _is_other_kin(mention, person):
                     self._doubted.add((person, mention))
                     self._by_name[person].setdefault(mention.words, mention)
 
@@ -240,6 +253,15 @@ def _is_unlikely(mention: Mention, person: Person, fit: Fit) -> bool:
     has_post = mention.post and not person.post and mention.title not in person.cues
     is_colleague = bool(person.entry and has_post) and not mention.is_full
     return fit is Fit.POSSIBLE or is_colleague or _is_other_kin(mention, person)
+
+
+def _lacks_title(mention: Mention, person: Person) -> bool:
+    """Return whether a title and surname share only the surname with an unregistered person."""
+    if person.entry or not mention.title or len(mention.words) > 1:
+        return False
+    has_same_sex = bool(person.sex) and person.sex == mention.form.sex
+    has_same_post = bool(person.post) and person.post == mention.post
+    return not (mention.title in person.cues or has_same_sex or has_same_post)
 
 
 def _is_other_kin(mention: Mention, person: Person) -> bool:

@@ -3,6 +3,7 @@
 The forms of a name in one text are gathered first (see ``name_forms``). The person then keeps the
 label that the case knows for them, or gets the next of the role that the text gives them most. A
 first name or initials alone are never matched with a name in another text: an officer is asked.
+Nor is a title and surname, unless the full name there has the same sex or role.
 
 All of it is kept in ``Labeller.assigned``, beside the keys of places and bodies:
 
@@ -117,7 +118,7 @@ class _Known:
         counted = Counter(one.base for one in own)
         bases = sorted(counted, key=lambda base: (_VAGUE.get(base, 0), -counted[base]))
         told = form._replace(sex=min(sexes, default=""))
-        met = [self._elsewhere(told)] if key.startswith("@") else []
+        met = [self._elsewhere(Mention(told, bases[0]))] if key.startswith("@") else []
         # Release 0.1.0 kept a label for each role of a name.
         name = " ".join(form.pieces)
         met += [self._labeller.assigned.get(f"{base}|{name}", "") for base in bases]
@@ -129,8 +130,9 @@ class _Known:
             self._labeller.keep(f"@|{told.key}", label)
         return label
 
-    def _elsewhere(self, form: NameForm) -> str:
+    def _elsewhere(self, mention: Mention) -> str:
         """The label of the one person of other texts who can be meant, or nothing."""
+        form = mention.form
         surname = form.pieces[-1]
         namesakes = self._by_surname.get(surname, []) if len(surname) > 1 else []
         fuller = {label for other, label in namesakes if shortens(form, other)}
@@ -145,7 +147,25 @@ class _Known:
             if not shortens(form, other) and not shortens(other, form)
         }
         fitting = (fuller or shorter) - others
-        return fitting.pop() if len(fitting) == 1 else ""
+        if len(fitting) != 1:
+            return ""
+        [label] = fitting
+        known = (Mention(other, without_number(own)) for other, own in namesakes if own == label)
+        return label if any(_share_title(mention, other) for other in known) else ""
+
+
+def _share_title(first: Mention, second: Mention) -> bool:
+    """Return whether, if one name is only a title and surname, the other has that title too.
+
+    "Dr Shaw" is not Becky Shaw. Of a title, a case keeps only the sex or role that it tells.
+    """
+    short, full = sorted((first, second), key=lambda mention: len(mention.form.words))
+    if len(short.form.words) > 1 or len(full.form.words) == 1:
+        return True
+    has_role = short.base not in {"Name", "Person"}
+    if has_role and short.base == full.base:
+        return True
+    return short.form.sex == full.form.sex if short.form.sex else not has_role
 
 
 def suggest_people(

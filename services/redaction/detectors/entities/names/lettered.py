@@ -136,7 +136,7 @@ def letters_for_people(text: str) -> Iterator[Span]:
 
 
 # The same letters wherever else they stand by themselves: "Helped KB with sums".
-_APART = re.compile(r"(?=[ ,;:)\n]|'s |$)(?! [A-Z]{2})")
+_APART = re.compile(r"(?=[ ,;:)\n]|\.(?!\S)|'s |$)(?! [A-Z]{2})")
 _JOINED = re.compile(r"[\w/&.'-]$|(?:the|an?|The|An?) $")
 # Who signs the entries of a log, whatever the letters mean elsewhere: "... no time.  SW"
 _ENTRY_END = re.compile(

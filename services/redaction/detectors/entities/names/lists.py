@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from services.redaction.detectors.entities.names.cued import NOBODY
+from services.redaction.detectors.entities.names.shape import SHORT
 from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.names import TITLES
@@ -19,6 +20,7 @@ from services.redaction.detectors.text.windows import places
 from services.redaction.detectors.word_lists import cues, heads
 from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.function_words import PRONOUNS
 from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.detectors.word_lists.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
@@ -131,7 +133,7 @@ def _reads_as_name(parts: list[str]) -> int:
             return 0
         named = known or len(last.rstrip(".")) == 1 or last in GIVEN_NAMES
         return 2 if named or not ordinary(last) else 1
-    if first.upper() in ACRONYMS and not known:
+    if first in PRONOUNS - SHORT or (first.upper() in ACRONYMS and not known):
         return 0
     return 2 if known or not ordinary(first) else 1 + (first in WORD_NAMES)
 

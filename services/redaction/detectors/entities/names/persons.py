@@ -24,6 +24,7 @@ from services.redaction.detectors.scoring.vocabulary import (
 from services.redaction.detectors.word_lists import cues, heads
 from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.function_words import PREPOSITIONS
 from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.detectors.word_lists.nations import FAITHS, HOME, HOME_PEOPLES, PEOPLES
 from services.redaction.detectors.word_lists.word_names import FORENAMES, WORD_NAMES
@@ -136,6 +137,9 @@ class PersonRules(BodyRules):
         title = self.tokens[first - 1].low
         if title in _RANKS and self.tokens[first].low in _CARE_ONLY and not initial:
             return 0
+        link = self.text[self.tokens[first - 1].end : self.tokens[first].start].split()
+        if not PREPOSITIONS.isdisjoint(link):
+            at = first  # in "Father of Tyrese" the first word is somebody else, and no title
         least = first - at + self._of_name(first, stop)
         self._person(at, stop, 0.93, least)
         self._remember_titled(first, stop, self.spans[-1].category)

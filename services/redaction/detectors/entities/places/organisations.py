@@ -3,6 +3,7 @@
 
 import re
 from collections.abc import Iterator
+from itertools import pairwise
 
 from services.redaction.detectors.entities.prefilter import SOLE_BODIES
 from services.redaction.detectors.entities.runs import (
@@ -255,8 +256,13 @@ class BodyRules(Run):
         return last == "hospital" and all(t.low in _BORNE for t in odd)
 
     def _grounded(self, at: int, stop: int) -> bool:
-        """Whether a surgery or a street is called after what lies there."""
+        """Whether a surgery, a school or a street is called after what lies there.
+
+        "Mill Bank School" has a street's name, while "Forest School" is a kind of lesson.
+        """
         last, before = self.tokens[stop - 1].low, self.tokens[at : stop - 1]
+        if last in heads.SCHOOLS:
+            return any(a.low in _GROUND and b.low in heads.STREETS for a, b in pairwise(before))
         kinds = last in _SURGERIES or last in heads.SURE_STREETS
         return kinds and any(t.low in _GROUND for t in before)
 
