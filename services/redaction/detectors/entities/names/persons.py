@@ -132,11 +132,7 @@ class PersonRules(BodyRules):
             stop += 1
         if stop == first:
             return self._number_or_next_line(at, first)
-        initial = len(self.tokens[first].low) == 1 and stop - first > 1
-        if self.tokens[first].low in _PLAIN_ONLY and not initial:
-            return 0
-        title = self.tokens[first - 1].low
-        if title in _RANKS and self.tokens[first].low in _CARE_ONLY and not initial:
+        if self._is_plain_after_title(first, stop):
             return 0
         link = self.text[self.tokens[first - 1].end : self.tokens[first].start].split()
         if not PREPOSITIONS.isdisjoint(link):
@@ -149,6 +145,13 @@ class PersonRules(BodyRules):
         ):
             self.spans[-1] = self.spans[-1]._replace(start=couple.start())
         return stop
+
+    def _is_plain_after_title(self, first: int, stop: int) -> bool:
+        """Whether the word after a title is no name, and no initial either."""
+        title, word = self.tokens[first - 1].low, self.tokens[first].low
+        if len(word) == 1 and stop - first > 1:
+            return False
+        return word in _PLAIN_ONLY or (title in _RANKS and word in _CARE_ONLY)
 
     def _of_name(self, first: int, stop: int) -> int:
         """How many words after a title are the name, whatever else they mean."""
