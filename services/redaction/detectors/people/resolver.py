@@ -256,12 +256,11 @@ def _is_unlikely(mention: Mention, person: Person, fit: Fit) -> bool:
 
 
 def _lacks_title(mention: Mention, person: Person) -> bool:
-    """Return whether a title and surname share only the surname with an unregistered person."""
-    if person.entry or not mention.title or len(mention.words) > 1:
+    """Return whether a surname has a title, other than Mr or Mrs, that a stranger lacks."""
+    if person.entry or not mention.title or mention.form.sex or len(mention.words) > 1:
         return False
-    has_same_sex = bool(person.sex) and person.sex == mention.form.sex
     has_same_post = bool(person.post) and person.post == mention.post
-    return not (mention.title in person.cues or has_same_sex or has_same_post)
+    return not (mention.title in person.cues or has_same_post)
 
 
 def is_other_kin(mention: Mention, person: Person) -> bool:

@@ -3,7 +3,7 @@
 The forms of a name in one text are gathered first (see ``name_forms``). The person then keeps the
 label that the case knows for them, or gets the next of the role that the text gives them most. A
 first name or initials alone are never matched with a name in another text: an officer is asked.
-Nor is a title and surname, unless the full name there has the same sex or role.
+Nor is a surname with a professional title, unless the full name there has the same role.
 
 All of it is kept in ``Labeller.assigned``, beside the keys of places and bodies:
 
@@ -151,21 +151,19 @@ class _Known:
             return ""
         [label] = fitting
         known = (Mention(other, without_number(own)) for other, own in namesakes if own == label)
-        return label if any(_share_title(mention, other) for other in known) else ""
+        return label if any(_share_role(mention, other) for other in known) else ""
 
 
-def _share_title(first: Mention, second: Mention) -> bool:
-    """Return whether, if one name is only a title and surname, the other has that title too.
+def _share_role(first: Mention, second: Mention) -> bool:
+    """Return whether, if one name is only a surname with a role, the other has that role too.
 
-    "Dr Shaw" is not Becky Shaw. Of a title, a case keeps only the sex or role that it tells.
+    "Dr Shaw" is not Becky Shaw, but "Mrs Shaw" may well be.
     """
     short, full = sorted((first, second), key=lambda mention: len(mention.form.words))
     if len(short.form.words) > 1 or len(full.form.words) == 1:
         return True
     has_role = short.base not in {"Name", "Person"}
-    if has_role and short.base == full.base:
-        return True
-    return short.form.sex == full.form.sex if short.form.sex else not has_role
+    return bool(short.form.sex) or not has_role or short.base == full.base
 
 
 def suggest_people(

@@ -8,7 +8,7 @@ pytestmark = pytest.mark.rules_alone
 
 
 @pytest.mark.parametrize("step", [1, -1])
-@pytest.mark.parametrize("title", ["Dr", "Mr"])
+@pytest.mark.parametrize("title", ["Dr", "PC"])
 def test_a_titled_surname_is_not_whoever_has_it_in_another_file(title, step):
     """Either file may come first."""
     texts = [f"Then {title} Rudkin rang.", "Then Joanne Rudkin rang."]
@@ -26,8 +26,8 @@ def test_a_titled_surname_is_whoever_has_the_title_too(title, step):
 
 
 def test_a_title_before_a_registered_surname_is_not_surely_a_stranger_of_another_file():
-    """The mother is no "Mr", and nothing says that Joanne is."""
-    first, second = write_copies("Then Mr Haigh-Wood rang.", "Then Joanne Haigh-Wood rang.")
+    """Nothing says that Joanne is a doctor."""
+    first, second = write_copies("Then Dr Haigh-Wood rang.", "Then Joanne Haigh-Wood rang.")
     assert first != second
 
 
