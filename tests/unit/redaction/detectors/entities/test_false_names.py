@@ -127,6 +127,8 @@ def test_a_script_without_capitals_is_flagged():
     "text",
     [
         "{{paragraph_1}}\n{{ section_12 }}",
+        "{{has_waited_18_weeks_or_more}}",
+        "Signed: {{approving_wdo_email}}",
         "Hearing attendance\t<<hearingAttendance>>",
         "Apply at https://www.gov.uk/check-legal-aid.",
         "See www.gov.uk/guidance/school-attendance or www.nhs.uk",
@@ -143,6 +145,12 @@ def test_fields_guidance_and_wrapped_foreign_lines_stay(text):
     ("text", "name"),
     [
         ("{{tendai_12}}", "tendai_12"),
+        ("{{born_12_03_15}}", "12_03_15"),
+        ("{{morolake_home_address}}", "morolake"),
+        ("{{oti_address}}", "oti"),
+        ("{{oti_king_address}}", "oti"),
+        ("{{mrs_xu_address}}", "xu"),
+        ("She posts as approving_wdo_email.", "wdo"),
         ("<<Tendai Moyo>>", "Tendai Moyo"),
         ("https://www.gov.uk/government/news/teacher-banned", "teacher-banned"),
         ("https://www.gov.uk/tendai-moyo", "tendai-moyo"),
