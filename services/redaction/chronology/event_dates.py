@@ -16,14 +16,18 @@ from services.redaction.chronology.when import (
     normalise_date,
     read_when,
 )
-from services.redaction.detectors.structured.dates.birth_cues import Cue, read_cue
+from services.redaction.detectors.structured.dates.birth_cues import (
+    Cue,
+    follows_label_of_birth,
+    read_cue,
+)
+from services.redaction.detectors.structured.dates.births_after_names import is_description
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.domain.dates.birth_dates import BIRTH
 
 _DATE_OR_LABEL = re.compile(rf"\[(?:date|Day 0|Year \d|birthday|due date)[^\]]*\]|{IN_TEXT}")
 _OPENS_LINE = re.compile(r"(?i)\W*(?:on )?")
 _TELLS_OF_BIRTH = re.compile(r"(?i)\b(?:on|born) (?:the )?\Z")
-_AFTER_A_NAME = re.compile(r"\][ ,(-]*\Z")
 
 
 class _Mention(NamedTuple):
@@ -86,11 +90,18 @@ def _list_mentions(text: str) -> list[_Mention]:
     mentions = []
     for found in _DATE_OR_LABEL.finditer(text):
         words, before = found[0], text[: found.start()]
-        is_beside_name = words == "[date]" and _AFTER_A_NAME.search(before) is not None
         if words.startswith("[") or find_date(words).start:
-            is_birth = words.startswith(f"[{BIRTH}") or is_beside_name
-            mentions.append(_Mention(words, before, is_birth))
+            mentions.append(_Mention(words, before, _may_say_who(words, before)))
     return mentions
+
+
+def _may_say_who(words: str, before: str) -> bool:
+    """Return whether a label is a birth's, or stands where somebody's birth would."""
+    _, last_label, gap = before.rpartition("]")
+    if words == "[date]" and last_label and is_description(gap):
+        return True
+    is_inexact = words.startswith(("[date]", "[date:"))
+    return words.startswith(f"[{BIRTH}") or (is_inexact and follows_label_of_birth(gap))
 
 
 def _choose(mentions: Sequence[_Mention]) -> _Mention | None:

@@ -27,7 +27,8 @@ _OF_A_PROGRAM = re.compile(r"[A-Za-z][a-z]+(?:[A-Z][A-Za-z0-9]*)+|[A-Za-z0-9]+(?
 _FIELD = re.compile(rf"{_OF_A_PROGRAM.pattern}|[A-Z]{{3,}}[a-z][A-Za-z0-9]+")
 _PARTICLE = 3  # letters: "De", "Van"
 _BIRTH = re.compile(
-    r"\b(?:dobs?|d o b|d of b|(?:dates?|day|month|dt) ?(?:of ?)?birth)\b"
+    # "Date birth registered" is the date on which something was done.
+    r"\b(?:dobs?|d o b|d of b|(?:dates?|day|month|dt) ?(?:of ?birth|birth(?! .*(?:ed|seen)$)))\b"
     r"|\bbirth ?(?:date|day|month|dt)s?\b|\bborn(?: on)?$|^birth$|dyddiad geni"
 )
 _PART_OF_NAME = re.compile(

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.text import windows
-from shared.text.date_names import MONTHS, SHORT_MONTH, SHORT_MONTHS
+from shared.text.date_names import MONTHS, SHORT_MONTH, SHORT_MONTHS, month_number
 
 _FIGURES = str.maketrans("OoDQIl|!SsZzBGg", "000011115522866")
 _F = r"[0-9OoDQIl|!SZBG]"
@@ -129,6 +129,7 @@ _UNREAD = re.compile(
 )
 _FEWEST = 2  # figures
 _BORN_AGAIN = re.compile(r"\sDOB\Z")
+_TURN = re.compile(r"\d+\s+(?P<speaker>[A-Za-z]+)[A-Za-z .'-]*:")  # "15 BRIGGS:"
 _WEEKS = re.compile(r"[1-4]\d(?:\+\d)?/40")  # how long somebody was carried: "born 35/40"
 
 
@@ -141,5 +142,8 @@ def unread_births(text: str, low: str) -> Iterator[tuple[int, int]]:
                 continue
             if _BORN_AGAIN.search(found["day"]):
                 continue  # the letters of the next line's "DOB" pass for figures
+            turn = _TURN.match(text, found.start("day"))
+            if turn and not month_number(turn["speaker"]):
+                continue  # so do those of a speaker, after the number of a line
             if sum(map(str.isdigit, found["day"])) >= _FEWEST:
                 yield found.span("day")

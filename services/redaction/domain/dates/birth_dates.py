@@ -1,7 +1,7 @@
 """The labels of dates that are, or may be, a birth, and what a copy writes for them.
 
 All of them have the category ``DATE_OF_BIRTH``, so no recipient reads their day. A label with a
-remark in brackets is written without the remark and, unless it is confirmed, without a month.
+remark in brackets is written without the remark, and mostly without a month.
 """
 
 import re
@@ -46,6 +46,15 @@ _WHOLE_YEAR = 4  # digits
 # Marks that earlier releases stored have the label of a birth for these days too.
 _OTHER_DAY_BEFORE = re.compile(r"(?i)(?:birthday|\bedd\b|expected|estimated)\D*\Z")
 _OTHER_DAY_AFTER = re.compile(r"(?i)[^\n.]{0,14}birthday")
+_LONGEST_DESCRIPTION = 60  # characters
+_ENDS_DESCRIPTION = re.compile(
+    r"(?i)[\n;!?]|(?<!\b\w)\. |\b(?:born|birth|delivered)\b|\bon (?:the )?\Z"
+)
+
+
+def may_describe(gap: str) -> bool:
+    """Return whether the words from a name to a date may only say who is meant: ", male, "."""
+    return len(gap) <= _LONGEST_DESCRIPTION and not _ENDS_DESCRIPTION.search(gap)
 
 
 def get_today() -> date:
@@ -123,14 +132,25 @@ def write_birth(text: str, span: Span, register: Register) -> str:
     return _write_announced(text, span, written)
 
 
+def write_unclear(written: str) -> str:
+    """Return the month of a date that may be a birth: as much as is true whether it is or not."""
+    dates = read_dates(written)
+    return _write_either(dates[0]) if len(dates) == 1 else "date"
+
+
+def _write_either(written: WrittenDate) -> str:
+    """The year is left out of "14/09/38", which may be a birth or a day to come."""
+    born = read_as_birth(written, get_today())
+    return _add_month("date", born if born == written.read else replace(born, year=0))
+
+
 def _write_announced(text: str, span: Span, written: WrittenDate) -> str:
     """A due date or a birthday is not called a birth, and may be in the future."""
     if span.label == DUE_DATE:
         return _add_month("date", written.read)
-    born = read_as_birth(written, get_today())
     if span.label == BIRTHDAY:
-        # "Her birthday is 14/09/38" may be the day of her birth or a birthday to come.
-        return _add_month("date", born if born == written.read else replace(born, year=0))
+        return _write_either(written)
+    born = read_as_birth(written, get_today())
     before = _OTHER_DAY_BEFORE.search(text, max(0, span.start - 40), span.start)
     is_other_day = before or _OTHER_DAY_AFTER.match(text, span.end)
     return _add_month("date" if is_other_day and written.read.year else BIRTH, born)

@@ -26,7 +26,14 @@ from datetime import date
 from enum import StrEnum
 
 from services.redaction.domain.dates.age_labels import write_age
-from services.redaction.domain.dates.birth_dates import mirrors_birth, name_birth, write_birth
+from services.redaction.domain.dates.birth_dates import (
+    UNCLEAR,
+    may_describe,
+    mirrors_birth,
+    name_birth,
+    write_birth,
+    write_unclear,
+)
 from services.redaction.domain.dates.date_labels import DateLabels
 from services.redaction.domain.detection.overlap import PEOPLE, resolve
 from services.redaction.domain.names.labels import Labeller, without_number
@@ -277,6 +284,7 @@ def replacements(
     dated = (one[:2] for one in every if one.category is Category.DATE and one.detector != BY_HAND)
     dates = DateLabels(text, (one for one in dated if not is_guess(*one)), register)
     hidden_births = _list_hidden_births(audience, register)
+    with_month = set(_find_unclear_with_month(text, every, date_style(audience, register), dates))
     for span in every:
         value = text[span.start : span.end]
         how = treatment(span, audience, register, value)
@@ -300,7 +308,8 @@ def replacements(
             continue
         written = _written(span, how)
         if how is Treatment.GENERALISE:
-            written = f"[{_broader(text, span, audience, register, dates)}]"
+            broader = _broader(text, span, audience, register, dates)
+            written = f"[{write_unclear(value) if span in with_month else broader}]"
         if is_uncertain(span.label):
             written = f"[{UNCERTAIN if audience.kind in {_A.FAMILY, _A.PUBLIC} else span.label}]"
         last = made[-1] if made else None
@@ -311,6 +320,24 @@ def replacements(
         if span.detector not in {BY_HAND, BY_SENDER}:
             made += _spare_line_numbers(text, made.pop())
     return made
+
+
+def _find_unclear_with_month(
+    text: str, spans: Iterable[Span], style: DateStyle, dates: DateLabels
+) -> Iterator[Span]:
+    """Yield the dates that may be births and keep their month, so that an event keeps its place.
+
+    The reader must get the month of an ordinary date too: among counted days, it points to Day 0.
+    A date beside a name is no event's, and keeps nothing.
+    """
+    name = None
+    for span in spans if style in {DateStyle.EXACT, DateStyle.MONTH} else ():
+        if span.category in _NAMES:
+            name = span
+        elif span.label == UNCLEAR and dates.name_months(span[:2]):
+            is_beside_name = name and may_describe(text[name.end : span.start])
+            if not is_beside_name:
+                yield span
 
 
 def _spare_line_numbers(text: str, whole: Replacement) -> Iterator[Replacement]:

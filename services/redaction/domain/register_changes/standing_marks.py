@@ -7,6 +7,7 @@ are hidden either way, and another mark would reopen the document or close its a
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 
+from services.redaction.domain.dates.birth_dates import QUESTIONS
 from services.redaction.domain.marks.decisions import is_given
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.recipients.policy import PARTLY_READ
@@ -100,6 +101,8 @@ def _hides_as_much(old: Proposal, mark: Proposal) -> bool:
     """Return whether no recipient reads more under the old mark than under the fresh one."""
     if mark.detector == BY_SENDER or is_given(mark.detector, mark.entry):
         return False
+    if old.label in QUESTIONS and mark.category == Category.DATE:
+        return True  # A rule that no longer doubts a date must not undo an officer's answer.
     if old.category in PARTLY_READ:
         return (old.category, old.label) == (mark.category, mark.label)
     # Some recipients read a professional's role, or her name.

@@ -76,7 +76,7 @@ const listNumberKeys = (answers) => answers.map((_, index) => `${index + 1}`);
 const BIRTH_ANSWERS = {
   open: ["To decide", "If it is, its day is hidden here. If it is not, it is treated like any other date."],
   birth: ["A birth", "Its day is hidden here. To hide that day wherever it appears, ask the manager to put it on the register."],
-  accepted: ["Redacted", "Until you answer, it is written as [date]."],
+  accepted: ["Redacted", "Until you answer, its day is hidden, and it is not called a birth."],
   rejected: ["Not a birth", "You said that it is not, so it is treated like any other date."],
 };
 

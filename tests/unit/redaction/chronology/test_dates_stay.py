@@ -145,6 +145,93 @@ def test_every_date_that_is_no_birth_reaches_the_reviewer(shape, seed):
     assert all(end in {"", start} for start, end in dates)
 
 
+DESCRIBED = (
+    "Half-sibling: Jayden Moss, male, {}, lives with his father.",
+    "Amy Noakes (F) {} was there.",
+    "Nathan Crabtree, 34, {}, of no fixed abode.",
+    "Ryan Cole, White British, {}.",
+    "JORDAN PLATT (M) {} LEFT PRIOR TO ARRIVAL",
+    "OTHER OCCUPANT OWEN STEAD M/W {}",
+    "Carl Dyson IC1 male {} stayed.",
+    "Leanne Tordoff (aunt), aged 34, unemployed ({}) rang.",
+    "Liam Frost {} stayed.",
+)
+OLD_EVENTS = (
+    "Kyle Brennan was convicted on {}.",
+    "Kyle Brennan (lodger) arrested {}.",
+    "Kyle Brennan, 34, convicted of theft, {}.",
+    "See Kyle Brennan's conviction ({}).",
+    "See the report of Dr Patel, Consultant Paediatrician, {}.",
+)
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_an_old_date_after_a_name_and_a_description_is_hidden(seed):
+    """Births of the same years do not vouch for each other, and old events keep their dates."""
+    chance = random.Random(seed)
+    days = [date(1994, 1, 13) + timedelta(days=gap) for gap in chance.sample(range(600), 9)]
+    lines = [
+        line.format(day.strftime(chance.choice(FORMATS)))
+        for line, day in zip(DESCRIBED, days, strict=True)
+    ]
+    lines += [line.format("06/03/2014") for line in OLD_EVENTS]
+    chance.shuffle(lines)
+    copy, _ = read_as("REVIEWER", "\n".join(["Case notes 03/03/2026", *lines]))
+    assert (copy.count("[date]"), copy.count("06/03/2014")) == (len(days), len(OLD_EVENTS)), copy
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "The other man, a stranger, 17/04/1994, left. Liam Frost 16/03/1995 stayed.",
+        "On 02/01/1995 the family moved. Jayden Moss, male, 16/03/1995, stayed.",
+    ],
+)
+def test_another_old_date_does_not_make_a_birth_an_event(text):
+    """It may be a birth itself, or the family's history may reach back so far."""
+    assert "16/03" not in read_as("REVIEWER", f"Case notes 03/03/2026\n{text}")[0]
+
+
+@pytest.mark.parametrize(
+    "question",
+    ["And your date of birth?", "When was she born?", "State your date of birth for the tape."],
+)
+@pytest.mark.parametrize(
+    "answer", ["15  WITNESS: {}.", "15  BRIGGS: {}.", "A. Erm, I think it's {}.", "15\tA\t{}"]
+)
+def test_the_answer_to_a_question_about_a_birth_loses_its_day(question, answer):
+    """The number of its line stays, and so does the answer to the next question."""
+    turns = [f"14  Q: {question}", answer.format("14th of June 1999"), "16  Q: When?"]
+    copy, _ = read_as("REVIEWER", "\n".join([*turns, "17  A: 03/03/2026."]))
+    assert "14th" not in copy
+    assert copy.count("\n15") == answer.count("15")
+    assert "03/03/2026" in copy
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Birth weight\t3450\nDate birth registered\t19/09/2025\n",
+        "Birth certificate requested 11/09/2025.",
+        "Birth registered 19/09/2025.",
+        "Q: Where was she born?\nA: Here. We moved on 19/09/2025.",
+    ],
+)
+def test_what_was_done_after_a_birth_keeps_its_date(text):
+    """A heading may say so too."""
+    assert "/09/2025" in read_as("REVIEWER", text)[0]
+
+
+def test_an_event_that_may_be_a_birth_keeps_its_month_and_its_place():
+    """But not among counted days, where its month would point to Day 0."""
+    text = "03/01/2026 Home visit.\n17/03/2026 The lodger gave birth.\n20/04/2026 Home visit.\n"
+    copy, dates = read_as("REVIEWER", text)
+    assert "[date: March 2026] The lodger" in copy
+    assert [start for start, _ in dates] == ["2026-01-03", "2026-03", "2026-04-20"]
+    for audience in ("PANEL", "PUBLIC"):
+        assert "[date] The lodger" in read_as(audience, text)[0]
+
+
 MENTIONS_OF_BIRTH = (
     "Date of birth corrected on the system.",
     "DOB checked with Declan.",
@@ -219,10 +306,18 @@ def test_an_event_is_not_dated_by_a_birth_in_its_line(line, audience, wanted):
 
 
 @pytest.mark.parametrize(
+    "who", ["Kyle Brennan (M) 19/06/1984", "The lodger (DOB unknown, possibly 19/06/1984)"]
+)
+def test_an_event_is_not_dated_by_what_may_be_somebodys_birth(who):
+    """Such a date only says who is meant."""
+    assert read_as("REVIEWER", f"{who} was arrested on 27 May 2026.")[1] == [("2026-05-27", "")]
+
+
+@pytest.mark.parametrize(
     ("line", "wanted"),
     [
         ("The lodger's baby was born on 3 March 2026.", "[date of birth: March 2026]"),
-        ("On 3 March 2026 the lodger gave birth.", "[Withheld]"),
+        ("On 3 March 2026 the lodger gave birth.", "2026-03"),
         ("She was seen on 3 March 2026, aged 11 weeks.", "[Withheld]"),
         ("The police said that Kyle Brennan (DOB 19/06/1984) had been arrested.", ""),
     ],
@@ -269,6 +364,8 @@ def test_an_old_date_after_a_name_is_hidden_with_its_repeats_and_not_called_a_bi
         ("Seen 03/03/2026.\nKyle Brennan\n19/06/1984 DOB confirmed.\n", "19/06"),
         ("01/03/2026 Home visit.\n17/03/2026 is the DOB given by the lodger.", "17/03"),
         ("The birth was registered as 03/03/2026.", "03/03"),
+        ("The birth certificate showed 03/03/2026.", "03/03"),
+        ("Birth certificate confirmed 03/03/2026.", "03/03"),
     ],
 )
 def test_what_only_looks_like_an_ordinary_date_or_a_count_is_hidden(text, hidden):

@@ -76,7 +76,18 @@ _AS_A_TIME = re.compile(r"\b(?:from|since|at|before|until) \Z")
 _KIN = cues.any_of(cues.KIN | {"family", "parent"})
 _NAMES_A_RELATIVE = re.compile(rf"[ -]{_KIN}(?:s|'s)?\b")
 _NAMES_A_SERVICE = re.compile(r"[ -](?:visit|contact|review|plan|control)s?\b")
-_IS_REGISTERED = re.compile(r" (?:(?:was|is|ha[sd] been|will be) )?registered (?:by [\w' -]+ )?on ")
+# Not any verb: in "the birth certificate showed 3 May", the date is the birth.
+_PAPERWORK = re.compile(
+    r" (?P<paper>certificate )?(?:(?:was|is|ha[sd] been|will be) )?"
+    r"(?(paper)(?:requested|issued|received|seen)|registered)"
+    r"(?: (?:(?:by|from) [\w' -]+ )?on |:?[ \t])"
+)
+_QUESTION = re.compile(
+    rf"(?:\b(?:{_DOB}|born|birthday)[^.?\n]*\?|\byour (?:{_DOB})[^.?\n]*\.?)"
+    # The answer is in the next line, unless that holds only a number or a speaker.
+    r"\s*(?:[^.?\n]{1,30}\n)?(?P<lead>[^?\n]*)\Z"
+)
+_LABEL_IN_CLAUSE = re.compile(rf"(?i)\b(?:{_DOB})[^.;)\n\t\d]{{0,{_IN_A_CLAUSE}}}(?<! on )\Z")
 _JOINS_A_LIST = re.compile(r"(?i)[,&]|\b(?:and|or|to)\b")
 _LEADS_A_DATE = re.compile(r"\b(?:on|in|by|from|since|until|for) \Z")
 _CHILDBIRTH = re.compile(
@@ -89,7 +100,7 @@ _CHILDBIRTH = re.compile(
 _PAST_TENSES = WordFile("word_uses").words("done") | {"seen", "taken", "given", "spoke", "wrote"}
 _SAYS = cues.SPEECH | {"gave", "given", "wrote"}
 _JOINS_CLAUSES = frozenset({"and", "but", "then", "who", "when", "while", "before", "after"})
-_FUNCTION_WORDS = ENGLISH | ADVERBS | AUXILIARIES | DETERMINERS | PREPOSITIONS | PRONOUNS
+FUNCTION_WORDS = ENGLISH | ADVERBS | AUXILIARIES | DETERMINERS | PREPOSITIONS | PRONOUNS
 _MAY_BE_IN_LABOUR = {"woman", "lady", "client", "pt"}
 _MAY_BE_A_BABY = {"one", "first", "second", "third", "last", "youngest", "eldest", "head"}
 _SOMEBODY = cues.RELATIONS | heads.ROLE_NOUNS | _MAY_BE_IN_LABOUR | _MAY_BE_A_BABY
@@ -127,8 +138,17 @@ def read_cue(text: str, low: str, start: int, end: int, born_earlier: Collection
     if after is not Cue.NONE:
         return after
     is_meant = any(_may_be_meant(text, low, word, start, end) for word in words)
-    is_unclear = is_meant or _dates_a_birth_after_it(text, low, end, born_earlier)
+    is_unclear = (
+        is_meant
+        or _answers_a_question(text, low, start, end)
+        or _dates_a_birth_after_it(text, low, end, born_earlier)
+    )
     return Cue.UNCLEAR if is_unclear else Cue.NONE
+
+
+def follows_label_of_birth(before: str) -> bool:
+    """Return whether the clause that leads to a date has "DOB": "DOB unknown, possibly"."""
+    return _LABEL_IN_CLAUSE.search(before) is not None
 
 
 def is_listed_with(text: str, birth_end: int, start: int) -> bool:
@@ -138,7 +158,19 @@ def is_listed_with(text: str, birth_end: int, start: int) -> bool:
         return False
     # "DOB 3/3/17, date of visit: 4/3/24" is two fields, and "and seen 4/3/24" is another event.
     has_own_label = re.search(r"(?i)[:\t\n.]|\bdate\b", gap)
-    return not has_own_label and not any(map(_is_verb, _LETTERS.findall(gap.lower())))
+    return not has_own_label and not any(map(is_verb, _LETTERS.findall(gap.lower())))
+
+
+def _answers_a_question(text: str, low: str, start: int, end: int) -> bool:
+    """Return whether a date is the first in the answer to a question about a birth."""
+    question = _QUESTION.search(low, max(0, start - 2 * _REACH), start)
+    if question is None or _has_day(question[0]):
+        return False
+    lead = text[question.start("lead") : start]
+    if not lead.strip() and heads_an_entry(text, start, end):
+        return False
+    said = re.split(r"[:\t]", lead)[-1]  # without the line's number and the speaker
+    return not (_tells_of_another_event(said) and _gives_a_time(said))
 
 
 def _dates_a_birth_after_it(text: str, low: str, end: int, born_earlier: Collection[str]) -> bool:
@@ -194,7 +226,7 @@ def _announces(text: str, low: str, word: re.Match[str], start: int) -> bool:
         return True
     # "born at home on", but not "born in Leeds and seen on"
     words = _LETTERS.findall(gap)
-    has_clause = any(_is_verb(part) or part in _JOINS_CLAUSES for part in words)
+    has_clause = any(is_verb(part) or part in _JOINS_CLAUSES for part in words)
     return bool(_HOW_BORN.fullmatch(gap)) and not has_clause and not _has_day(gap)
 
 
@@ -220,7 +252,7 @@ def _opens_own_clause(low: str, label: re.Match[str]) -> bool:
     if not re.fullmatch(r"[\d\s:,-]*", label["gap"].rpartition("\t")[2]):
         return False  # "3 May (DOB) was given", "3 May is the DOB given"
     clause = _read_clause(low, label.end())
-    return any(map(_is_verb, _LETTERS.findall(clause)))
+    return any(map(is_verb, _LETTERS.findall(clause)))
 
 
 def _may_be_meant(text: str, low: str, word: re.Match[str], start: int, end: int) -> bool:
@@ -276,7 +308,7 @@ def _speaks_of_something_else(text: str, low: str, word: re.Match[str], start: i
     if not word["birth"]:
         return False
 
-    if _IS_REGISTERED.fullmatch(gap.lower()):
+    if _PAPERWORK.fullmatch(gap.lower()):
         return True
     if _AS_A_TIME.search(low, max(0, word.start() - _CLOSE), word.start()):
         # "registered from birth and seen on", but not "registered from birth on"
@@ -327,13 +359,13 @@ def _is_thing_delivered(before: str, after: str) -> bool:
 
 def _is_thing(word: str) -> bool:
     may_be_somebody = word in _SOMEBODY or word in GIVEN_NAMES or word in WORD_NAMES
-    is_noun = word not in _FUNCTION_WORDS and word not in _JOINS_CLAUSES and not _is_verb(word)
+    is_noun = word not in FUNCTION_WORDS and word not in _JOINS_CLAUSES and not is_verb(word)
     return ordinary(word) and is_noun and not may_be_somebody
 
 
 def _tells_of_another_event(words: str) -> bool:
     """Return whether words have a verb in the past, and nothing of childbirth."""
-    verbs = [word for word in _LETTERS.findall(words.lower()) if _is_verb(word)]
+    verbs = [word for word in _LETTERS.findall(words.lower()) if is_verb(word)]
     has_full_verb = any(verb not in AUXILIARIES or verb in _PAST_TENSES for verb in verbs)
     return has_full_verb and not _CHILDBIRTH.search(words)
 
@@ -341,11 +373,12 @@ def _tells_of_another_event(words: str) -> bool:
 def _gives_a_time(lead: str) -> bool:
     """Return whether a date after these words says when: "seen on", "seen", but not "he said"."""
     last = _LETTERS.findall(lead.lower())[-1]
-    follows_verb = _is_verb(last) and last not in _SAYS and last not in AUXILIARIES
+    follows_verb = is_verb(last) and last not in _SAYS and last not in AUXILIARIES
     return follows_verb or bool(_LEADS_A_DATE.search(lead.lower()))
 
 
-def _is_verb(word: str) -> bool:
+def is_verb(word: str) -> bool:
+    """Return whether a word in small letters is an auxiliary, or a verb in the past."""
     is_regular = word.endswith("ed") and ordinary(word) and word not in GIVEN_NAMES
     return is_regular or word in _PAST_TENSES or word in AUXILIARIES
 

@@ -1,20 +1,22 @@
 """Dates of birth that no word announces: "DEAN HARGREAVES 04/02/1991" in a police log.
 
-A date straight after a name is as often the day on which that person signed or visited. The
-record's other dates tell them apart: a birth is years before them. So is a conviction, which is why
-such a date is hidden as a birth is, but is not called one.
+A date after a name is as often the day on which that person signed or visited. The record's other
+dates tell them apart: a birth is years before them. So is a conviction, which is why such a date is
+hidden as a birth is, but is not called one. A short description may stand between the two.
 """
 
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
-from itertools import pairwise
 
+from services.redaction.detectors.structured.dates.birth_cues import FUNCTION_WORDS, is_verb
+from services.redaction.detectors.word_lists import cues
 from services.redaction.domain.dates.birth_dates import (
     AFTER_A_NAME,
     UNCLEAR,
     get_today,
+    may_describe,
     read_as_birth,
 )
 from services.redaction.domain.detection.overlap import PEOPLE, SURE
@@ -27,6 +29,11 @@ _YEAR = timedelta(days=365)
 _YEARS_BEFORE = 2 * _YEAR
 _FAR = 5 * _YEAR
 _STRAIGHT_AFTER = re.compile(r"\)?[ \t]*(?:[,(\[:/|\u2013\u2014-][ \t]*)?")
+_SIGN = r"[,()\[\]|\t\u2013\u2014]| [/-] "
+_BETWEEN_FIELDS = re.compile(f"({_SIGN})")
+_SET_OFF = re.compile(r"\w(?:,|\)| \() ?\Z")
+_SEX_OR_AGE = re.compile(r"(?i)(?<![\w'\u2019])(?:[mf]|[mf]?/[a-z]|(?:fe)?male|ic\d|\d\d?)\b")
+_WORD = re.compile(r"[a-z]{2,}")
 _CERTAIN = 0.85
 
 
@@ -37,15 +44,28 @@ def mark_births_after_names(text: str, spans: Sequence[Span], register: Register
         return list(spans)
     today = get_today()
     days = _read_days(text, spans, today)
-    period = _find_period(days, names)
+    straight = {
+        span: name
+        for span, name in names.items()
+        if _STRAIGHT_AFTER.fullmatch(text, name.end, span.start)
+    }
+    period = _find_period(days, straight)
 
     labels = {}
-    for span in names.keys() & days.keys():
+    for span in straight.keys() & days.keys():
         if label := _judge(days[span], period, register.incident, today):
             labels[span] = label
     days_by_name = defaultdict(set)
     for span in labels:
         days_by_name[_fold_name(text, names[span])].add(days[span])
+
+    # Births in the period make others look ordinary. What is old without them is asked about.
+    events = _find_period(_drop_fields(text, days, names), names)
+    for span in (names.keys() & days.keys()) - labels.keys():
+        # A family's history may reach back to a birth, but no event is dated by a sex or an age.
+        has_particulars = _SEX_OR_AGE.search(text[names[span].end : span.start])
+        if _judge(days[span], events[-1:] if has_particulars else events, register.incident, today):
+            labels[span] = UNCLEAR
 
     changed = {}
     for span, label in labels.items():
@@ -66,13 +86,63 @@ def mark_births_after_names(text: str, spans: Sequence[Span], register: Register
 
 
 def _find_names_before_dates(text: str, spans: Sequence[Span]) -> dict[Span, Span]:
-    """Return, for each ordinary date that stands straight after a name, that name."""
-    names = {}
-    for name, span in pairwise(spans):
-        is_pair = name.category in PEOPLE and span.category is Category.DATE
-        if is_pair and _STRAIGHT_AFTER.fullmatch(text, name.end, span.start):
-            names[span] = name
+    """Return, for each ordinary date that follows a name or its description, that name."""
+    names, name = {}, None
+    for span in spans:
+        if span.category in PEOPLE:
+            name = span
+        elif name and span.category in {Category.DATE, Category.DATE_OF_BIRTH}:
+            gap = text[name.end : span.start]
+            # A professional is described by her post, beside the date of her report.
+            is_described = name.category is not Category.STAFF and is_description(gap)
+            if span.category is Category.DATE and (is_described or _STRAIGHT_AFTER.fullmatch(gap)):
+                names[span] = name
+            name = None
     return names
+
+
+def is_description(gap: str) -> bool:
+    """Return whether the words from a name to a date tell of no event: " (F) ", ", male, "."""
+    if not may_describe(gap):
+        return False
+    pieces = _BETWEEN_FIELDS.split(gap)
+    fields, signs_before = pieces[::2], [")", *pieces[1::2]]
+    if "\t" in gap:  # other cells of the row may be of anything
+        return all(_SEX_OR_AGE.fullmatch(field.strip()) for field in fields if field.strip())
+    # What runs on from the name, or into the date, may be the rest of a sentence.
+    running = [field for field, sign in zip(fields, signs_before, strict=True) if sign == ")"]
+    return all(map(_gives_particulars, (*running, fields[-1]))) and not any(map(_is_clause, fields))
+
+
+def _gives_particulars(field: str) -> bool:
+    """Return whether words are none, or like "IC1 male", "brother" or "White British"."""
+    words = _list_words(field)
+    if any(is_verb(word) or word in FUNCTION_WORDS for word in words):
+        return False
+    is_kin = not cues.RELATIONS.isdisjoint(words[-1:])
+    return not words or is_kin or field.istitle() or _SEX_OR_AGE.search(field) is not None
+
+
+def _is_clause(field: str) -> bool:
+    """Return whether words are like "convicted of theft", and not "unemployed" or "mixed race"."""
+    words = _list_words(field)
+    # A capital inside a sentence shows a term: "Mixed White and Asian".
+    has_verb = any(is_verb(word) and word.title() not in field for word in words)
+    return has_verb and not FUNCTION_WORDS.isdisjoint(words)
+
+
+def _list_words(field: str) -> list[str]:
+    return [word for word in _WORD.findall(field.lower()) if word != "aged"]
+
+
+def _drop_fields(
+    text: str, days: Mapping[Span, date], names: Mapping[Span, Span]
+) -> Mapping[Span, date]:
+    """Return the days without those that a comma or a bracket sets off, if others remain."""
+    fields = {span for span in days if _SET_OFF.search(text, max(0, span.start - 4), span.start)}
+    if days.keys() <= fields | names.keys():
+        return days
+    return {span: day for span, day in days.items() if span not in fields}
 
 
 def _fold_name(text: str, name: Span) -> str:

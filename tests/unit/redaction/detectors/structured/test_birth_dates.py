@@ -1,6 +1,7 @@
 """A date is called a birth only if the register has it or the text announces it."""
 
 import json
+import re
 from dataclasses import replace
 from datetime import date
 
@@ -17,20 +18,26 @@ from tests.builders.detectors.detecting import detect
 
 NOBODY = Register()
 LOG = "14/10/2025 18:21 Caller can hear a child.\n\n{}\n\n15/10/2025 09:00 Closed."
+MONTH_ALONE = re.compile(r"\[date: [A-Z][a-z]+ \d{4}\]")
 
 
 def read_dates_as(whom, text, register=NOBODY):
     """What a recipient reads in place of each date that is, or may be, a birth.
 
-    Under either rule for dates, the Panel and the partners must read what the reviewer does.
+    Unless they count days, the Panel and the partners must read what the reviewer does.
     """
-    births = [span for span in detect(text, register) if span.category is Category.DATE_OF_BIRTH]
-    for_reviewer = replacements(text, births, Audience.parse("REVIEWER"), register, Labeller())
+    spans = detect(text, register)
+    births = {span.start for span in spans if span.category is Category.DATE_OF_BIRTH}
+
+    def read_as(audience, rule):
+        made = replacements(text, spans, audience, rule, Labeller())
+        return [replacement.text for replacement in made if replacement.start in births]
+
+    for_reviewer = read_as(Audience.parse("REVIEWER"), register)
     for rule in (register, replace(register, exact_dates_for=PACK_READERS)):
         for kind in PACK_READERS:
-            assert replacements(text, births, Audience(kind), rule, Labeller()) == for_reviewer
-    made = replacements(text, births, Audience.parse(whom), register, Labeller())
-    return [replacement.text for replacement in made]
+            assert read_as(Audience(kind), rule) == for_reviewer
+    return read_as(Audience.parse(whom), register)
 
 
 @pytest.mark.parametrize(
@@ -91,8 +98,9 @@ def test_an_announced_date_is_a_birth(text):
 )
 def test_an_unclear_date_is_hidden_and_not_called_a_birth(text):
     """Each of these may well be a real birth."""
-    for whom in ("REVIEWER", "PANEL", "PUBLIC"):
-        assert read_dates_as(whom, text) == ["[date]"]
+    [label] = read_dates_as("REVIEWER", text)
+    assert MONTH_ALONE.fullmatch(label)
+    assert read_dates_as("PUBLIC", text) == ["[date]"]
 
 
 @pytest.mark.parametrize(
@@ -108,7 +116,7 @@ def test_an_unclear_date_is_hidden_and_not_called_a_birth(text):
 def test_a_date_that_is_listed_with_a_birth_is_hidden_too(text):
     """Nothing announces the second, so it is not called a birth."""
     _, second = read_dates_as("REVIEWER", text)
-    assert second == "[date]"
+    assert MONTH_ALONE.fullmatch(second)
 
 
 @pytest.mark.parametrize(

@@ -127,7 +127,7 @@ MAY_BE_BIRTHS = (
 
 @pytest.mark.parametrize("seed", range(12))
 def test_a_word_of_birth_near_another_date_makes_no_birth_of_it(seed):
-    """The reviewer reads the date, or [date] where it is unclear. Nobody is told of a birth."""
+    """The reviewer reads the date, or its month where it is unclear. Nobody is told of a birth."""
     random, first = Random(seed), date(2021 + seed % 3, 1 + seed, 9)
     day, entries = first, [("A visit was made on {}.", f"{first:%d/%m/%Y}", first)]
     for sentence in random.sample([*NOT_BIRTHS, *MAY_BE_BIRTHS] * 2, 25):
@@ -140,7 +140,8 @@ def test_a_word_of_birth_near_another_date_makes_no_birth_of_it(seed):
         lines = write_copy(text, whom).split("\n\n")
         for (sentence, written, day), line in zip(entries, lines, strict=True):
             if sentence in MAY_BE_BIRTHS:
-                assert line == sentence.format("[date]")
+                months = (f"[date: {day:%B}]", f"[date: {day:%B %Y}]")
+                assert line in map(sentence.format, months if whom == "REVIEWER" else ["[date]"])
             elif whom == "REVIEWER":
                 assert line == sentence.format(written)
             else:

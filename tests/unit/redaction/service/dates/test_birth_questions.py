@@ -57,7 +57,7 @@ def test_only_the_unclear_date_is_asked_about(bench):
     [
         ("birth", "[date of birth: October 2024]", "[date of birth: October 2024]"),
         ("rejected", UNCLEAR, "[Day 0 - 10]"),
-        ("accepted", "[date]", "[date]"),
+        ("accepted", "[date: October 2024]", "[date]"),
     ],
 )
 def test_each_answer_gives_its_own_copies(bench, answer, reviewer, panel):

@@ -98,6 +98,10 @@ HARMLESS = {
         guess("DEAN HARGREAVES", PERSON, "Person"),
         guess("04/02/1991", Category.DATE_OF_BIRTH, "date of birth"),
     ),
+    "date of a birth's paperwork": (
+        "Birth registered 19/09/2025.",
+        guess("19/09/2025", Category.DATE_OF_BIRTH, "date (it may be a birth)"),
+    ),
     "date after case": (
         "The case 12/03/2026 was closed.",
         guess("12/03/2026", Category.CASE_NUMBER, "case number"),
