@@ -185,11 +185,18 @@ def test_an_old_date_after_a_name_and_a_description_is_hidden(seed):
     [
         "The other man, a stranger, 17/04/1994, left. Liam Frost 16/03/1995 stayed.",
         "On 02/01/1995 the family moved. Jayden Moss, male, 16/03/1995, stayed.",
+        "Jayden Moss\tMale\tWhite British\t16/03/1995",
     ],
 )
 def test_another_old_date_does_not_make_a_birth_an_event(text):
     """It may be a birth itself, or the family's history may reach back so far."""
     assert "16/03" not in read_as("REVIEWER", f"Case notes 03/03/2026\n{text}")[0]
+
+
+def test_a_column_of_old_events_stays_beside_a_name_and_a_sex():
+    """Its heading says what it holds."""
+    table = "Name\tSex\tDate excluded\nJayden Moss\tM\t16/03/2015\n"
+    assert "16/03/2015" in read_as("REVIEWER", f"Case notes 03/03/2026\n{table}")[0]
 
 
 @pytest.mark.parametrize(

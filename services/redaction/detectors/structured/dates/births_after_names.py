@@ -32,7 +32,9 @@ _STRAIGHT_AFTER = re.compile(r"\)?[ \t]*(?:[,(\[:/|\u2013\u2014-][ \t]*)?")
 _SIGN = r"[,()\[\]|\t\u2013\u2014]| [/-] "
 _BETWEEN_FIELDS = re.compile(f"({_SIGN})")
 _SET_OFF = re.compile(r"\w(?:,|\)| \() ?\Z")
-_SEX_OR_AGE = re.compile(r"(?i)(?<![\w'\u2019])(?:[mf]|[mf]?/[a-z]|(?:fe)?male|ic\d|\d\d?)\b")
+_SEX = re.compile(r"(?i)(?<![\w'\u2019])(?:[mf]|(?:fe)?male)\b")
+_CODE_OR_AGE = re.compile(r"(?i)\bic\d\b|(?<![\w:.])\d\d?(?![\w:.])")
+_DATE_HEADING = re.compile(r"(?i)\bdate\b[^\t\n\d]{0,40}(?:\t[^\d]|\n.*\t)")
 _WORD = re.compile(r"[a-z]{2,}")
 _CERTAIN = 0.85
 
@@ -62,9 +64,9 @@ def mark_births_after_names(text: str, spans: Sequence[Span], register: Register
     # Births in the period make others look ordinary. What is old without them is asked about.
     events = _find_period(_drop_fields(text, days, names), names)
     for span in (names.keys() & days.keys()) - labels.keys():
-        # A family's history may reach back to a birth, but no event is dated by a sex or an age.
-        has_particulars = _SEX_OR_AGE.search(text[names[span].end : span.start])
-        if _judge(days[span], events[-1:] if has_particulars else events, register.incident, today):
+        # A family's history may reach back to a birth, but no event is dated by somebody's sex.
+        has_sex = _SEX.search(text[names[span].end : span.start])
+        if _judge(days[span], events[-1:] if has_sex else events, register.incident, today):
             labels[span] = UNCLEAR
 
     changed = {}
@@ -88,13 +90,16 @@ def mark_births_after_names(text: str, spans: Sequence[Span], register: Register
 def _find_names_before_dates(text: str, spans: Sequence[Span]) -> dict[Span, Span]:
     """Return, for each ordinary date that follows a name or its description, that name."""
     names, name = {}, None
+    has_headings = "\t" in text and _DATE_HEADING.search(text) is not None
     for span in spans:
         if span.category in PEOPLE:
             name = span
         elif name and span.category in {Category.DATE, Category.DATE_OF_BIRTH}:
             gap = text[name.end : span.start]
             # A professional is described by her post, beside the date of her report.
-            is_described = name.category is not Category.STAFF and is_description(gap)
+            is_professional = name.category is Category.STAFF
+            is_in_column = has_headings and "\t" in gap  # its heading says what it is
+            is_described = not (is_professional or is_in_column) and is_description(gap)
             if span.category is Category.DATE and (is_described or _STRAIGHT_AFTER.fullmatch(gap)):
                 names[span] = name
             name = None
@@ -108,7 +113,7 @@ def is_description(gap: str) -> bool:
     pieces = _BETWEEN_FIELDS.split(gap)
     fields, signs_before = pieces[::2], [")", *pieces[1::2]]
     if "\t" in gap:  # other cells of the row may be of anything
-        return all(_SEX_OR_AGE.fullmatch(field.strip()) for field in fields if field.strip())
+        return all(map(_gives_particulars, fields)) and any(map(_gives_sex_or_kin, fields))
     # What runs on from the name, or into the date, may be the rest of a sentence.
     running = [field for field, sign in zip(fields, signs_before, strict=True) if sign == ")"]
     return all(map(_gives_particulars, (*running, fields[-1]))) and not any(map(_is_clause, fields))
@@ -119,20 +124,23 @@ def _gives_particulars(field: str) -> bool:
     words = _list_words(field)
     if any(is_verb(word) or word in FUNCTION_WORDS for word in words):
         return False
-    is_kin = not cues.RELATIONS.isdisjoint(words[-1:])
-    return not words or is_kin or field.istitle() or _SEX_OR_AGE.search(field) is not None
+    has_code_or_age = _CODE_OR_AGE.search(field) is not None
+    return not words or field.istitle() or has_code_or_age or _gives_sex_or_kin(field)
+
+
+def _gives_sex_or_kin(field: str) -> bool:
+    return bool(_SEX.search(field)) or not cues.KIN.isdisjoint(_list_words(field)[-1:])
 
 
 def _is_clause(field: str) -> bool:
     """Return whether words are like "convicted of theft", and not "unemployed" or "mixed race"."""
     words = _list_words(field)
-    # A capital inside a sentence shows a term: "Mixed White and Asian".
-    has_verb = any(is_verb(word) and word.title() not in field for word in words)
-    return has_verb and not FUNCTION_WORDS.isdisjoint(words)
+    return any(map(is_verb, words)) and not FUNCTION_WORDS.isdisjoint(words)
 
 
 def _list_words(field: str) -> list[str]:
-    return [word for word in _WORD.findall(field.lower()) if word != "aged"]
+    """Return the words, without those that show no clause: "aged 34", "White and Asian"."""
+    return [word for word in _WORD.findall(field.lower()) if word not in {"aged", "and"}]
 
 
 def _drop_fields(
