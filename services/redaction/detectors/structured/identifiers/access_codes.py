@@ -1,7 +1,8 @@
 """Passwords, safe words, and the codes of doors, padlocks and key safes.
 
 The table of identifiers cannot declare their cues: the value may be a word, and may stand anywhere
-in the cue's sentence, or in the answer if that is a question.
+in the cue's sentence, or in the answer if that is a question. A made-up word there is the password
+wherever it stands. An everyday word is one only where the sentence gives it as one.
 """
 
 import re
@@ -9,11 +10,21 @@ from collections.abc import Iterator
 
 from services.redaction.detectors.scoring.context import BEFORE_PERSON, VERBS
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
+from services.redaction.detectors.scoring.known_names import is_listed_name, is_no_word, is_town
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
-from services.redaction.detectors.structured.identifiers.labelled_values import is_counted
+from services.redaction.detectors.structured.dates.whole_dates import match_whole_date
+from services.redaction.detectors.structured.identifiers.labelled_values import (
+    before,
+    is_counted,
+    values_at,
+)
 from services.redaction.detectors.text.windows import automaton
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.detectors.word_lists.cues import RELATIONS
+from services.redaction.detectors.word_lists.dictionary import load_words
 from services.redaction.detectors.word_lists.function_words import ENGLISH, PREPOSITIONS
+from services.redaction.detectors.word_lists.public_names import PUBLIC
+from services.redaction.detectors.word_lists.trade_names import TRADE
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 from shared.text.date_names import SHORT_MONTH, WEEKDAYS
@@ -59,7 +70,7 @@ _SAYS_WHEN = re.compile(
     r"(?i)\b(?:at|in|on|by|of|to|from|since|until|before|after|about|around|between|and|\w+ed"
     rf"|(?:{SHORT_MONTH})[a-z]*)\s\Z"
 )
-_SPEAKER = r"(?:\[?[\d:]{5,8}\]? )?[A-Z][\w .]{0,24}[:\t]\s*"
+_SPEAKER = r"(?:\[?[\d:]{5,8}\]? | *\d{1,4}[.)]?[ \t]+)?[A-Z][\w .]{0,24}[:\t]\s*"
 _SPEAKS = re.compile(_SPEAKER)
 _ANSWER = re.compile(
     rf"[\"']?\s+(?P<speaker>{_SPEAKER})?[\"'-]? ?"
@@ -69,6 +80,10 @@ _ASKS_ABOUT_IT = re.compile(r"(?i)\b(?:who|when|where|why|how)\b")
 _BEFORE_ITS_CUE = re.compile(r"(?<![\w/.:-])(\d{3,8}) (?:is|was|for|opens) (?:[\w']+ ){1,2}\Z")
 _TOKEN = re.compile(r"[^\s\"'(][^\s\"]*(?<![.,;:?)'])")
 _MADE_UP = re.compile(r"(?=.*[A-Za-z])(?=.*(?:\d|[a-z][A-Z]|\w[!#$%&*_]))\S{5,}")
+_WHOLE_WORD = re.compile(r"(?<![^\s\"'(\[])[A-Za-z\d](?:[.-]?[\w!#$%&*@]){4,}+(?!['/:]\w)")
+_LETTER_BY_FIGURE = re.compile(r"[A-Za-z][_!#$%&*@]?\d|\d[A-Za-z]")
+_QUANTITY = re.compile(r"[\d.]+(?:[a-z]{1,5}|-.*)")  # "50mcg", "14-year-old"
+_SHORTEST_STEM = 3  # letters; with fewer, figures make a form's or a device's name: "MG11", "PS5"
 _QUOTED = re.compile(r"(?<!\w)([\"'])(?P<value>\w[^\"\n\t]{1,39}?)[.,]?\1(?!\w)")
 _PHRASE = re.compile(r"[A-Za-z][A-Za-z'-]*(?: [A-Za-z][A-Za-z'-]*){0,3}")
 _LAST_FIGURES = re.compile(r" \d{1,4}(?= *(?:[.,;](?!\d)|[\t\n]|\Z))")
@@ -94,7 +109,9 @@ _SAID_LATER = re.compile(
 )
 _OWN_SENTENCE = re.compile(r"[?\t]")
 _AFTER_ARTICLE = re.compile(r"(?i)\b(?:an?|the) (?:\w+ )?\Z")
-_LATE_COLON = re.compile(r": (?=[a-z\"']|\S*\d)")
+_LATE_COLON = re.compile(r": (?=[a-z\"'])")
+_WAS_CHANGED = re.compile(r"(?i)\b(?:chang(?:e[ds]?|ing)|(?:re)?set) (?:[\w']+ ){1,3}\Z")
+_NEW_WORD = re.compile(r" to (?P<value>[A-Za-z]+)(?![\w'-])")
 _USED = re.compile(r"(?i)\b(?:us(?:e[sd]?|ing)|g[ai]ve[sn]?|giving|with) the \Z")
 _USED_WORD = re.compile(r" (?P<value>[A-Za-z]+) (?:to|at|when|and)\b")
 _NAMED_FIRST = re.compile(
@@ -109,7 +126,7 @@ _ABOUT_A_SECRET = (
         """set reset known unknown given held kept sent written forgotten lost stolen wrong right
     correct incorrect same different new old weak strong secret safe confidential available
     necessary yes no not none nil tbc n too also now still again today only never always often
-    system scheme policy protection list book nothing above below once twice"""
+    system scheme policy protection list book nothing something above below once twice"""
     )
 )
 _WHO_OR_WHEN = RELATIONS | BEFORE_PERSON | MONTH_NAMES | set(map(str.lower, WEEKDAYS))
@@ -131,6 +148,7 @@ def find_access_codes(text: str, low: str) -> Iterator[Span]:
         if cue.start() <= last < cue.end()
     }
     announced = {place for cue in cues.values() for place in _find_values(text, cue)}
+    announced |= {place for cue in cues.values() for place in _find_made_up_words(text, cue)}
     others = {place for cue in cues.values() for place in _find_other_figures(text, cue)}
     for start, end in sorted(announced | others):
         yield make_access_code(
@@ -205,12 +223,56 @@ def _find_values(text: str, cue: re.Match[str]) -> Iterator[tuple[int, int]]:
         if takes_words and token and _MADE_UP.fullmatch(token[0]):
             yield token.span()
             return
+        if (
+            figures
+            and cue["word"]
+            and place != places[0]
+            and _has_own_label(text, place, figures.end())
+        ):
+            continue  # The sentence has gone on to somebody's number.
         if figures and not is_counted(text, figures.end()):
             if not cue["pin"] or _is_private_pin(text, cue, figures[0]):
                 yield from _list_alternatives(text, figures)
             break
     if takes_words:
         yield from _find_words(text, cue, stop, answer, places)
+
+
+def _find_made_up_words(text: str, cue: re.Match[str]) -> Iterator[tuple[int, int]]:
+    """Yield each made-up word in a sentence about a password, and in the answer to it."""
+    if not cue["word"]:
+        return
+    first, last = find_sentence(text, *cue.span(), _REACH_OF_A_WORD)
+    stop, answer = _find_reach(text, cue)
+    stretches = [(first, cue.start()), (cue.end(), last)]
+    if answer:
+        stretches.append((answer.end(), stop))
+    for start, end in stretches:
+        for word in _WHOLE_WORD.finditer(text, start, end + 1):
+            value = word[0].rstrip("!") if word[0].rstrip("!").isalpha() else word[0]
+            place = word.start(), word.start() + len(value)
+            is_other_value = match_whole_date(text, word.start()) or _has_own_label(text, *place)
+            if _is_made_up(value) and not is_other_value:
+                yield place
+
+
+def _has_own_label(text: str, start: int, end: int) -> bool:
+    """Return whether the words before a value call it something else, under which it is hidden."""
+    label = before(text, start)
+    return label is not None and any(stop >= end for _, stop in values_at(text, start, label))
+
+
+def _is_made_up(word: str) -> bool:
+    """Return whether a word has letters and figures, or is in no dictionary and no name."""
+    letters = "".join(filter(str.isalpha, word))
+    if len(letters) < _SHORTEST_STEM or letters.upper() in ACRONYMS or letters.lower() in TRADE:
+        return False
+    if _LETTER_BY_FIGURE.search(word):
+        is_email = "." in word.partition("@")[2]
+        return not (is_email or _QUANTITY.fullmatch(word))
+    # With a capital it is more likely somebody's name, and the rules for names hide it.
+    is_known = is_listed_name(word) or is_town(word) or word in PUBLIC
+    return word.isalpha() and word.islower() and is_no_word(word) and not is_known
 
 
 def _find_words(
@@ -247,10 +309,23 @@ def _find_words_apart(text: str, cue: re.Match[str], stop: int) -> Iterator[tupl
     used = _USED.search(lead) and _USED_WORD.match(text, cue.end())
     if used and _may_be_secret(used["value"]):
         yield used.span("value")
+    new = _WAS_CHANGED.search(lead) and _NEW_WORD.match(text, cue.end())
+    if new and _may_be_secret(new["value"]) and not _opens_purpose(text, new):
+        yield new.span("value")
     named = _NAMED_FIRST.search(lead)
     if named and (named["quoted"] or _may_be_secret(named["bare"])):
         start, end = named.span("quoted" if named["quoted"] else "bare")
         yield first + start, first + end
+
+
+def _opens_purpose(text: str, new: re.Match[str]) -> bool:
+    """Return whether the word after "to" is a verb that says why: "changed it to keep him out"."""
+    word = new["value"]
+    if word.istitle() or _CLAUSE_END.match(text, new.end()):
+        return False
+    stems = (word, word.removesuffix("e"), word + word[-1])
+    forms = (f"{stem.lower()}ing" for stem in stems)
+    return word.lower() in VERBS or any(form in load_words() for form in forms)
 
 
 def _may_be_secret(value: str) -> bool:

@@ -136,3 +136,31 @@ def test_the_whole_cell_under_a_secrets_heading_goes(title, cell):
 def test_a_password_goes_wherever_its_sentence_puts_it(marked):
     """In brackets, before its cue or far after it. What is only said about it stays."""
     assert_copy(marked)
+
+
+@pytest.mark.parametrize(
+    "marked",
+    [
+        "Mum changed the password to <bluebell22> last week.",
+        "Mum changed the password to <Bluebell> last week.",
+        "Mum changed her password to <sunshine> last week.",
+        "She uses <Rocket99> as her password for email.",
+        "She uses <zibblewump> as her password for email.",
+        "16 Q: And the password for the tablet?\n17 A: It's <kaykay19>.",
+        "Q: What is the password?\nA: I think she made it <kaykay19> in the end.",
+        "The password for his number is <445566>.",
+        "She uses <sunny.day22> as her password, and took 50mcg.",
+        "Mum changed the password to stop him at 10am, for the 2nd time in 48hrs.",
+        "Mum changed the password to keep him out of her iphone and facebook.",
+    ],
+)
+def test_a_made_up_word_in_a_sentence_about_a_password_is_that_password(marked):
+    """So is what it was changed to, but not why or when."""
+    assert_copy(marked)
+
+
+def test_a_password_does_not_reach_the_number_on_the_next_line():
+    """A line that is ended on purpose needs no full stop."""
+    text = "Contact centre password - butterfly\nMum's work number is 960552."
+    labels = {text[span.start : span.end]: span.label for span in detect(text, EMPTY)}
+    assert labels["960552"] == "number"
