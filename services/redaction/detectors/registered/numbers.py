@@ -34,6 +34,7 @@ _WITH_AREA = 10  # digits of a telephone number without its 0
 _TELLING = 5  # digits that are somebody's number without the noughts before them
 _GROUP = re.compile(r"[A-Za-z0-9]+")
 _NOT_ALNUM = re.compile(r"[^A-Za-z0-9]+")
+_END_OF_WORD = re.compile(r"(?<=[A-Za-z])[A-Za-z]+[^A-Za-z0-9]+(?=[0-9])")
 _DATE_BEFORE, _DATE_AFTER = re.compile(r"[0-9][/.:-]"), re.compile(r"(?!\.0+\b)[/.:-][0-9]")
 _APART = bytes(code for code in range(128) if not chr(code).isalnum())
 _DIGITLIKE = str.maketrans("oilsbz", "011582")
@@ -102,7 +103,9 @@ class HeldNumbers:
         else:
             stands = len(form) >= _ANYWHERE_FROM or _short_value(text, start, end, form)
         if stands:
-            begin = _with_prefix(text, start, held.category)
+            # The "l" of "Tel" looks like the figure that the number lacks, but is its word's.
+            borrowed = None if exact else _END_OF_WORD.match(text, start, end)
+            begin = borrowed.end() if borrowed else _with_prefix(text, start, held.category)
             yield Span(
                 begin, end, held.category, held.label, Reason.DIRECT_ID, NAME, _SURE, held.entry
             )
@@ -226,15 +229,17 @@ def _phone(value: str) -> str:
     return digits.removeprefix("0").removeprefix("0")
 
 
-_DIAL = re.compile(r"(?:(?:\+|00)\s?44[\s.\-]?)?\(?[0Oo]?\)?[\s.\-]?$|\(\+?44\)\s?\(?0?\)?\s?$")
+_DIAL = re.compile(
+    r"(?:(?:\+|00)\s?44[\s.\-]?)?\(?(?:0|(?<![A-Za-z])[Oo])?\)?[\s.\-]?$|\(\+?44\)\s?\(?0?\)?\s?$"
+)
 
 
 def _with_prefix(text: str, start: int, category: Category) -> int:
     if category is not Category.PHONE:
         return start
-    window = text[max(0, start - 12) : start]
-    lead = _DIAL.search(window)
-    return start - len(window) + lead.start() if lead and lead.group().strip() else start
+    lead = _DIAL.search(text, max(0, start - 12), start)
+    # A gap or a stop alone belongs to the word before.
+    return lead.start() if lead and lead.group().strip(" \t\n.-") else start
 
 
 def kind_of(kind: str) -> tuple[Category, str]:
