@@ -26,11 +26,12 @@ from services.redaction.detectors.cells.tables import Tables, read_tables
 from services.redaction.detectors.entities.names.broken import (
     close_tears,
     complete_broken_names,
-    find_torn_values,
+    read_over_line_numbers,
 )
 from services.redaction.detectors.entities.names.leading_letters import drop_leading_letters
 from services.redaction.detectors.entities.names.linked import later
 from services.redaction.detectors.entities.places.named_homes import find_named_homes
+from services.redaction.detectors.entities.places.organisations import find_classes_again
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
 from services.redaction.detectors.model.detector import LearnedDetector
@@ -235,9 +236,9 @@ def _proposals(
         text, register, read, partial(end_at_gaps, text, read=read, tables=tables), tables
     )
     found += find_surnames_after_titles(text)
-    if tables.blocks:
-        found += find_torn_values(text, read)
-    return stamped("seams", add_across_seams(text, register, found, read))
+    found += stamped("school_classes", list(find_classes_again(text, found)))
+    found = stamped("seams", add_across_seams(text, register, found, read))
+    return read_over_line_numbers(text, found, read)
 
 
 def _in_lines(text: str, register: Register, detectors: Sequence[Detector]) -> list[Span]:

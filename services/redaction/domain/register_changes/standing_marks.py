@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 
 from services.redaction.domain.marks.decisions import is_given
+from services.redaction.domain.names.torn_words import find_line_numbers
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.recipients.policy import PARTLY_READ
 from services.redaction.domain.records import Proposal, ProposalState
@@ -108,5 +109,9 @@ def _hides_as_much(old: Proposal, mark: Proposal) -> bool:
 
 def _covers(olds: Sequence[Proposal], mark: Proposal, text: str) -> bool:
     """Return whether the old marks have every letter and figure of the fresh one."""
-    gaps = Covered((old.start, old.end) for old in olds).list_gaps(mark.start, mark.end)
+    # Copies show the number of a line, though a mark runs over it.
+    numbers = find_line_numbers(text, mark.start, mark.end)
+    gaps = Covered([*numbers, *((old.start, old.end) for old in olds)]).list_gaps(
+        mark.start, mark.end
+    )
     return not any(sign.isalnum() for start, end in gaps for sign in text[start:end])

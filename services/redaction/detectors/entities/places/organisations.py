@@ -2,7 +2,7 @@
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import pairwise
 
 from services.redaction.detectors.entities.prefilter import SOLE_BODIES
@@ -16,7 +16,8 @@ from services.redaction.detectors.entities.runs import (
     head,
     head_of,
 )
-from services.redaction.detectors.scoring.known_names import is_listed_name
+from services.redaction.detectors.scoring.context import VERBS, after, before, opens_sentence
+from services.redaction.detectors.scoring.known_names import is_given_name, is_listed_name
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, listed, ordinary
 from services.redaction.detectors.word_lists import heads
@@ -114,7 +115,12 @@ _ANNOUNCED_CLASS = re.compile(
     rf" *(?P<name>{_CLASS_NAME})"
 )
 _NEXT_CLASS = re.compile(rf"(?:,| to| into| and| then| or) (?P<name>{_CLASS_CODE})\b")
-_IN_A_CLASS = re.compile(rf"\b(?:in|into|to|from|joined|left) (?P<name>{_CLASS_CODE})\b")
+_AFTER_YEAR = re.compile(
+    r"\b(?P<within>in )?(?:Y(?:ear |r ?)?\d\d?|Reception) (?P<name>[A-Z][a-z]{2,})(?![\w'-])"
+)
+_CAPITALISED = re.compile(rf"(?<![\w'/.-]){_CLASS_NAME}")
+_CLASS_LABEL = "School Class"
+_REPEATED = 0.55  # It yields to a pupil who is called as her class is.
 _TERMS = MONTH_NAMES | {"spring", "summer", "autumn", "winter"}
 _SUBJECTS = PEOPLES | HOME_PEOPLES | heads.COMMON_KINDS
 _LONGEST_CLASS = 40  # characters, with the year before it
@@ -133,15 +139,41 @@ def kind_follows(text: str, at: int) -> bool:
 def school_classes(text: str) -> Iterator[Span]:
     """Yield each class that has a name of its own: "Kestrel class", but not "Maths class"."""
     for kind in _CLASS.finditer(text):
-        before = _BEFORE_CLASS.search(text, max(0, kind.start() - _LONGEST_CLASS), kind.start())
-        if before and (before["year"] or is_name_of_class(before["name"])):
-            yield make_school_class(before.start("name"), kind.end())
+        lead = _BEFORE_CLASS.search(text, max(0, kind.start() - _LONGEST_CLASS), kind.start())
+        if lead and (lead["year"] or is_name_of_class(lead["name"])):
+            yield make_school_class(lead.start("name"), kind.end())
 
     places = set(_find_announced_classes(text))
-    names = {text[start:end] for start, end in places}
-    repeats = _IN_A_CLASS.finditer(text) if names else ()
-    places.update(found.span("name") for found in repeats if found["name"] in names)
+    named = _AFTER_YEAR.finditer(text)
+    places.update(found.span("name") for found in named if _names_only_a_class(found))
     yield from (make_school_class(*place) for place in sorted(places))
+
+
+def _names_only_a_class(found: re.Match[str]) -> bool:
+    """Return whether the word after a year is its class, unlike "Year 3 Holly", "Year 4 Trips"."""
+    low = found["name"].lower()
+    singular = low.removesuffix("s")
+    is_plural = singular != low and singular in _TELLING and low not in _NO_SIGN
+    is_namesake = singular in _NATURE or (is_plural and found["within"] is not None)
+    return is_namesake and not is_given_name(low)
+
+
+def find_classes_again(text: str, found: Iterable[Span]) -> Iterator[Span]:
+    """Yield each place where the name of a class that was ``found`` is written in the same way."""
+    classes = (text[span.start : span.end] for span in found if span.label == _CLASS_LABEL)
+    names = {name.partition(" ")[0] for name in classes}
+    for word in _CAPITALISED.finditer(text) if names else ():
+        if word[0] in names and not _may_be_the_word(text, word):
+            yield make_school_class(*word.span())._replace(confidence=_REPEATED)
+
+
+def _may_be_the_word(text: str, word: re.Match[str]) -> bool:
+    """Return whether a capital may only open a sentence: "Cherry stain", but not "Cherry had"."""
+    low = word[0].lower()
+    if not ordinary(low) or low.endswith("s") or not opens_sentence(*before(text, word.start())):
+        return False
+    gap, following = after(text, word.end())
+    return gap == " " and following.islower() and following not in VERBS
 
 
 def _find_announced_classes(text: str) -> Iterator[tuple[int, int]]:
@@ -167,7 +199,7 @@ def is_name_of_class(word: str) -> bool:
 
 def make_school_class(start: int, end: int) -> Span:
     """Return the proposal for a class's name at this place."""
-    return Span(start, end, Category.SCHOOL, "School Class", Reason.DIRECT_ID, NAME, 0.8)
+    return Span(start, end, Category.SCHOOL, _CLASS_LABEL, Reason.DIRECT_ID, NAME, 0.8)
 
 
 class BodyRules(Run):

@@ -55,6 +55,18 @@ HARMLESS = {
         guess("Dacre", PERSON, "Person"),
         guess("Tolhurst", PERSON, "Name"),
     ),
+    "line numbers of a transcript": (
+        "2   Q: Who?\n3   A: I was with Aaliyah\n4   Rahman and rang 07700\n5   900654 twice.",
+        guess("Aaliyah", PERSON, "Person"),
+        guess("Rahman", PERSON, "Person"),
+        guess("07700", Category.PHONE, "telephone number"),
+        guess("900654", Category.PHONE, "telephone number"),
+    ),
+    "line number inside an old mark": (
+        "2   Q: Who?\n3   A: I saw Mr\n4   Tolhurst and rang 07700\n5   900654.\n6   Q: Why?",
+        guess("Mr\n4   Tolhurst", PERSON, "Person"),
+        guess("07700\n5   900654.\n6", Category.PHONE, "telephone number"),
+    ),
     "line number among namesakes": (
         "3   It was me and my mate Dacre\n4   Tolhurst. Owen Doyle and Sean Doyle met Mr Doyle. DACRE left.",
         guess("Dacre", PERSON, "Person"),
