@@ -67,6 +67,12 @@ HARMLESS = {
         guess("Mr\n4   Tolhurst", PERSON, "Person"),
         guess("07700\n5   900654.\n6", Category.PHONE, "telephone number"),
     ),
+    "password": ("She changed the password to Bluebell.", guess("Bluebell", PERSON, "Person")),
+    "letter of a heading": (
+        "Contact No,Score\n07700 900654,12",
+        guess("o,", Category.PHONE, "telephone number"),
+        guess("07700 900654", Category.PHONE, "telephone number"),
+    ),
     "line number among namesakes": (
         "3   It was me and my mate Dacre\n4   Tolhurst. Owen Doyle and Sean Doyle met Mr Doyle. DACRE left.",
         guess("Dacre", PERSON, "Person"),
