@@ -38,6 +38,7 @@ from services.hosting.restore_marker import check_ready
 from services.storage.handlers.retention.lifecycle import end_proposals
 from services.storage.maintenance.routines import forget_runs
 from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.keyring.stores import is_absent
 from shared.adapters.keys.file import read_passphrase
 from shared.adapters.migrate import metadata_of, state
 from shared.contracts.events import SERVICES
@@ -120,9 +121,7 @@ def restore(
     with alone(settings), _opened(settings) as engines:
         keys = _keys(settings)
         store = _store(settings, place, recovery)
-        keyring = open_keyring(settings)
-        if not keyring.cases() and not keyring.graves():
-            raise Invalid("keyring-missing", "Put the keyring, or a mirror of it, in place first.")
+        _require_keyring(settings)
         manifest = choose_backup(store, backup, warn)
         tables = {name: metadata_of(name) for name in engines}
         secrets = partial(_keep_secret, settings.under_data("keys"), keys)
@@ -299,6 +298,13 @@ def _root_lock(settings: Settings, keys: Keys) -> RootLock:
 
 def _in_a_file(settings: Settings) -> bool:
     return urlsplit(settings.keys_url).scheme in ("", "file")
+
+
+def _require_keyring(settings: Settings) -> None:
+    keyring = open_keyring(settings)
+    absent = [name for name, error in keyring.find_unlisted().items() if is_absent(error)]
+    if len(absent) == len(keyring.copies) or not (keyring.cases() or keyring.graves()):
+        raise Invalid("keyring-missing", "Put the keyring, or a mirror of it, in place first.")
 
 
 def _keys(settings: Settings) -> Keys:
