@@ -380,10 +380,13 @@ def _find_phrase(text: str, start: int, stop: int) -> tuple[int, int] | None:
         return None
     # "Pudding" ends like a verb, so an ending counts only where the sentence goes on.
     ends_clause = _CLAUSE_END.match(text, phrase.start() + len(written[0])) is not None
+    follows_verb = said is not None and said[0].rstrip()[-1:].isalpha()
+    is_before_capital = len(written) > 1 and written[1][0].isupper()
+    if said and not follows_verb and is_before_capital and _INFLECTED.fullmatch(written[0]):
+        written, ends_clause = written[:1], True  # the next line has been joined to this one
     is_verb = written[0].endswith("ed") or not (said and ends_clause)
     if is_verb and _INFLECTED.fullmatch(written[0].lower()):
         return None
-    follows_verb = said is not None and said[0].rstrip()[-1:].isalpha()
     if follows_verb and _is_said_of_it(written[0]):
         return None
     own = []

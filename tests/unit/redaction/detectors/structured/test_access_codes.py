@@ -164,3 +164,10 @@ def test_a_password_does_not_reach_the_number_on_the_next_line():
     text = "Contact centre password - butterfly\nMum's work number is 960552."
     labels = {text[span.start : span.end]: span.label for span in detect(text, EMPTY)}
     assert labels["960552"] == "number"
+
+
+def test_a_password_goes_at_the_end_of_a_line_that_seems_to_run_on():
+    """It ends like an adverb, but the capital after it begins another sentence."""
+    text = "Contact centre password - butterfly Mum rang later."
+    found = [text[span.start : span.end] for span in detect(text, EMPTY)]
+    assert "butterfly" in found
