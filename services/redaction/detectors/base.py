@@ -68,10 +68,12 @@ from services.redaction.detectors.registered.name_ends import (
     lower_opening_words,
 )
 from services.redaction.detectors.registered.note_marks import across_note_marks, without_note_marks
+from services.redaction.detectors.registered.shouted_words import doubt_shouted_words
 from services.redaction.detectors.registered.soft_hyphens import torn
 from services.redaction.detectors.registered.titled import adopt_titled_names
 from services.redaction.detectors.scoring.guidance_pages import is_guidance_page
 from services.redaction.detectors.scoring.placeholders import is_optional_ending, is_placeholder
+from services.redaction.detectors.scoring.shouted_verbs import drop_shouted_verbs
 from services.redaction.detectors.structured.dates.births_after_names import mark_births_after_names
 from services.redaction.detectors.structured.dates.detector import DateDetector
 from services.redaction.detectors.structured.dates.nominals import split_nominals
@@ -170,7 +172,7 @@ def detect(
             spans = lower_weak_guesses(text, spans, scores)
         spans = complete_broken_names(text, spans)
         proposed = add_attendees_initials(text, settle_posts(text, resolve(spans, text)), register)
-        proposed = mark_births_after_names(text, proposed, register)
+        proposed = doubt_shouted_words(text, mark_births_after_names(text, proposed, register))
         if scores and _asks_judge.get():
             proposed = set_aside_rejected(text, proposed, found, scores, tables)
             names -= list_set_aside(text, proposed)
@@ -272,6 +274,7 @@ def _found(text: str, register: Register, detectors: Sequence[Detector]) -> list
         if detector is REGISTERED:
             found = drop_borrowed_surnames(text, found)
             text = close_full_names(lower_opening_words(text, found), found)
+    found = list(drop_shouted_verbs(text, found))
     found = stamped("completed", completed(text, drop_plain_facts(text, found)))
     found += stamped("postcode", list(find_named_homes(text, found)))
     found = list(split_nominals(text, found))

@@ -17,11 +17,11 @@ FAMILY = [
 ]
 
 
-def write_copies(*texts, entries=FAMILY, stored=None):
+def write_copies(*texts, entries=FAMILY, stored=None, find=detect):
     """Return the reviewer's copy of each text of one case. 0.6.0 gave the labels in ``stored``."""
     register = load_register(json.dumps({"entries": entries}))
     labeller = Labeller({**(stored or {}), **note_earlier_names(stored or {})})
-    found = [detect(text, register) for text in texts]
+    found = [find(text, register) for text in texts]
     people = [
         person
         for text, spans in zip(texts, found, strict=True)

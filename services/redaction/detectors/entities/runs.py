@@ -11,6 +11,7 @@ from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.allow_list import Ranges
 from services.redaction.detectors.scoring.name_starts import is_only_a_verb
 from services.redaction.detectors.scoring.names import TITLES
+from services.redaction.detectors.scoring.shouted_verbs import is_shouted_verb
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, abbreviated, ordinary
 from services.redaction.detectors.word_lists import cues, heads
 from services.redaction.detectors.word_lists.acronyms import ACRONYMS
@@ -49,7 +50,7 @@ _LIST_BEFORE = re.compile(r"(?:[,;/&\t(]|by|with|ecked|igned|from|cc:?) ?$")
 _SURNAME_IN_LIST = re.compile(r" (?:[OD]')?[A-Z][a-z]+(?:[-'][A-Z][a-z]+)*(?=[,;/\t\n()]|$)")
 _WHOLE = 0.7  # from this confidence on, two words beside one another are a whole name
 LINKING = words(
-    """and any are both but did for get god had has her him his how its let not now off old one our out own put she the too two
+    """also and any are both but did for get god had has her him his how its let not now off old one our out own put she the too two
     was way who why yes you all been come does each even from have here into just know like look made many more most much must
     name only over same some such take than that them then they this time upon very want were what when with work year your"""
 )
@@ -188,6 +189,7 @@ class Run:
             or low in heads.PLAIN
             or (low in _ENDERS and low not in WORD_NAMES)
             or (low + "s") in self.memory.small
+            or is_shouted_verb(self.text, token.start)
         )
 
     def _short_capitals(self, token: Token) -> bool:

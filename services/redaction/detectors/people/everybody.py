@@ -54,7 +54,8 @@ def list_strangers(mentions: Iterable[Mention]) -> list[tuple[Person, list[int]]
 
 def describe_stranger(form: NameForm, own: Sequence[Mention]) -> Person:
     """An unregistered person, from their mentions."""
-    staff = (one.span.label for one in own if one.span.category is Category.STAFF)
+    named = (mention for mention in own if not mention.is_called_by_post)  # not by a match's label
+    staff = (one.span.label for one in named if one.span.category is Category.STAFF)
     posts = Counter(without_number(one) for one in staff if not is_uncertain(one))
     post = max(posts, key=lambda one: (one != "Professional", posts[one]), default=own[0].post)
     told = {word for one in own for word in (one.title, one.kin)} - {""}

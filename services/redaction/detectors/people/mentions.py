@@ -95,6 +95,8 @@ class Mention(NamedTuple):
     """No comma or bracket sets it off, so a ``kin`` may be another person: "told mum Erin fell"."""
     days_after: tuple[date, ...] = ()
     """The days that a date straight after it may mean."""
+    is_called_by_post: bool = False
+    """Its ``post`` has no title of its own, and leads a registered surname as one: "Nurse Rao"."""
 
     @property
     def is_full(self) -> bool:
@@ -114,8 +116,14 @@ def read_mentions(
         sentence = bisect_right(ends, span.start)
         paragraph += bool(_BREAK.search(text, done, span.start))
         written = text[span.start : span.end]
-        title, words = split_name(shorten_title(written) if span.detector == NAME else written)
+        name = shorten_title(written) if span.detector == NAME else written
+        title, words = split_name(name)
         mention = Mention(span, words, form, *_read_cues(text, span, title), sentence, paragraph)
+        if name != written and not title and not mention.is_full:
+            post = find_role(text, span.end - len(name), span.end)
+            # "Doctor" and "Constable" say no more than "Dr" and "PC", which fit any professional.
+            if post and post not in heads.STAFF_TITLES.values():
+                mention = mention._replace(post=post, is_called_by_post=True)
         if mention.kin and text[max(0, span.start - 2) : span.start].rstrip(" ").isalpha():
             mention = mention._replace(follows_word=not _KIN_AFTER.match(text, span.end))
         if span[:2] in row_kin and not mention.kin:

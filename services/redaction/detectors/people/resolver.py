@@ -19,11 +19,13 @@ from services.redaction.domain.names.person_names import list_pieces
 
 _RECENT = 3  # sentences
 _MOST_SLIPS = 2  # a spelling that comes more often is a name of its own
+_MOST_INITIALS = 3
 _OUTSIDE = cues.FAR_KIN.difference({"boyfriend", "girlfriend", "fiance", "fiancee"}).difference(
     {"grandson", "granddaughter", "grandchild", "niece", "nephew"}
 ) | {"lodger", "neighbour", "landlord", "babysitter"}
 """What the household's own people are seldom called."""
 _SEXED_OUTSIDE = _OUTSIDE & (cues.FEMALE_KIN | cues.MALE_KIN)  # a "grandparent" may be a nan
+_STEP_PARENTS = frozenset(kin for kin in cues.STEP_KIN if kin.endswith(tuple(cues.PARENTS)))
 _YOUNG = frozenset({"child", "baby", "sibling"})
 _Fits = dict[Person, Fit]
 
@@ -171,6 +173,15 @@ def _list_fits(
     fits_several = sum(map(bool, fits.values())) > 1
     if is_one_part or (fits_several and any(titled.values())):
         fits = titled
+    if title and any(
+        fits[person] and person.entry and person.has_surname(words) for person in fits
+    ):
+        # "DC Amadi" is no stranger whose first name is Amadi.
+        fits = {
+            person: fit
+            for person, fit in fits.items()
+            if person.entry or all(name[:1] != words for name in person.names if name[1:])
+        }
     if mention.is_full and any(one.entry and words in one.names for one in fits):
         # A registered name, written whole, is not the beginning of a stranger's longer one. Nor is
         # it another registered name in a different order, or with a middle name added.
@@ -249,10 +260,14 @@ def _weigh(fits: _Fits, recent: set[Person], present: set[Person]) -> list[Perso
 def _is_unlikely(mention: Mention, person: Person, fit: Fit) -> bool:
     """Whether a name, or the words beside it, suggest somebody else."""
     if mention.kin in person.cues:
-        return False
+        # The matcher takes any short word before a surname for initials: "his brother Zib Hartley".
+        is_short = mention.is_full and len(mention.words[0]) <= _MOST_INITIALS
+        return is_short and not person.may_be_called(mention.words[0])
     has_post = mention.post and not person.post and mention.title not in person.cues
     is_colleague = bool(person.entry and has_post) and not mention.is_full
-    return fit is Fit.POSSIBLE or is_colleague or is_other_kin(mention, person)
+    # "Nurse Rao" need not be the GP of that name.
+    has_other_post = mention.is_called_by_post and mention.post.lower() not in person.post.lower()
+    return fit is Fit.POSSIBLE or is_colleague or has_other_post or is_other_kin(mention, person)
 
 
 def _lacks_title(mention: Mention, person: Person) -> bool:
@@ -272,5 +287,8 @@ def is_other_kin(mention: Mention, person: Person) -> bool:
     is_too_young = kin in cues.PARENTS and not _YOUNG.isdisjoint(person.cues)
     if (is_other_sex or is_too_young) and not mention.follows_word:
         return True
+    is_parent = not cues.PARENTS.isdisjoint(person.cues) and "step" not in person.cues
+    if is_parent and kin in _STEP_PARENTS and person.has_surname(mention.words):
+        return True  # A father may be another child's stepfather, but a surname does not show it.
     is_other_relative = kin in cues.FAR_KIN and not _SEXED_OUTSIDE.isdisjoint(person.cues)
     return kin in _OUTSIDE and (person.is_household or is_other_relative)

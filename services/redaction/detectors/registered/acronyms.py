@@ -13,9 +13,9 @@ from services.redaction.detectors.scoring.context import VERBS, after, before, i
 from services.redaction.detectors.scoring.vocabulary import abbreviated
 from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.domain.detection.overlap import PEOPLE
+from services.redaction.domain.names.uncertain_labels import WORD
 from services.redaction.domain.spans import Category, Reason, Span
 
-LABEL = "Word"
 _SHAPE = re.compile(r"([A-Z]{2,8})s?")
 _SMALL_WORD = re.compile(r" [a-z]|[a-z] \Z")
 _ARTICLES = frozenset(("the", "a", "an"))
@@ -36,7 +36,7 @@ def without_acronyms(
             yield span
         elif lettered or (shape[1].lower() in forms and not _has_article(text, start)):
             yield Span(
-                start, end, Category.PERSON, LABEL, Reason.DIRECT_ID, span.detector, span.confidence
+                start, end, Category.PERSON, WORD, Reason.DIRECT_ID, span.detector, span.confidence
             )
 
 

@@ -64,6 +64,8 @@ class Person(NamedTuple):
     def sex(self) -> str:
         """As far as their cues agree on it: "m", "f" or nothing."""
         told = {_SEXES[one] for one in self.cues if one in _SEXES}
+        if not told:  # "brother" is kept as the cue "sibling", and only the form has its sex
+            return NameForm.from_key(self.form).sex
         return told.pop() if len(told) == 1 else ""
 
     @property
@@ -92,6 +94,11 @@ class Person(NamedTuple):
             if {pieces[0], pieces[-1]} <= written
         ]
         return bool(verdicts) and all(verdicts)
+
+    def may_be_called(self, first_name: str) -> bool:
+        """Whether a first name may be one of their names, shortened or misspelt."""
+        pieces = (piece for name in self.names for piece in list_pieces(name))
+        return any(_may_stand_for(first_name, piece) for piece in pieces)
 
     def may_be_namesake(self, words: tuple[str, ...]) -> bool:
         """Whether a full name is theirs with a word added, or with half of their surname."""

@@ -3,9 +3,12 @@
 import re
 from collections.abc import Sequence
 
+from services.redaction.detectors.entities.posts import find_role
+from services.redaction.detectors.entities.runs import NAME as BY_RULES
 from services.redaction.detectors.registered.mentions import PERSONAL, Hit
 from services.redaction.detectors.registered.name_fit import describe_entry, split_name
 from services.redaction.detectors.registered.variants import FormKind
+from services.redaction.detectors.scoring.known_names import is_given_name
 from services.redaction.detectors.word_lists import cues
 from services.redaction.domain.register.entries import Entry, EntryKind
 from services.redaction.domain.register.roles import is_professional
@@ -36,6 +39,7 @@ _SHARED = {
 }  # fmt: skip
 _RELATIVE, _ANYBODY = "Family member", "Person"
 _THIRD = frozenset(("other", "third party", "witness", "neighbour", "friend"))
+_SHORT_FIRST_NAME = re.compile(r"([A-Z][a-z]{1,2}|[A-Z]{3})\s")  # two capitals are initials
 _TITLED = re.compile(rf"(?i){cues.any_of(cues.FORMAL_TITLES)}\b")
 
 
@@ -49,6 +53,11 @@ class Naming:
     def span(self, text: str, hit: Hit) -> Span:
         """The span of one mention in ``text``."""
         owners, sure = self._select_by_title(text, hit), round(hit.confidence, 2)
+        if self._has_other_first_name(text, hit):
+            if role := find_role(text, hit.start, hit.end):
+                return Span(hit.start, hit.end, Category.STAFF, role, Reason.STAFF, BY_RULES, sure)
+            stranger = Category.PERSON, _ANYBODY, Reason.THIRD_PARTY
+            return Span(hit.start, hit.end, *stranger, BY_RULES, sure)
         if not owners:
             label = _shared_label(Category.PERSON, [self.entries[n] for n in hit.entries])
             return Span(hit.start, hit.end, Category.PERSON, label, Reason.DIRECT_ID, NAME, sure)
@@ -73,6 +82,16 @@ class Naming:
         """Category, label, reason and entry of a name that belongs to one of these people."""
         numbers = frozenset(n for n, entry in enumerate(self.entries) if entry.label in labels)
         return self._named(numbers, FormKind.FULL)
+
+    def _has_other_first_name(self, text: str, hit: Hit) -> bool:
+        """Whether what passed for initials before a surname is a first name that fits no owner."""
+        led = _SHORT_FIRST_NAME.match(text, hit.start, hit.end)
+        if hit.kind is not FormKind.SURNAME or not led or not is_given_name(led[1].lower()):
+            return False
+        first_name = led[1].lower()
+        owners = (describe_entry(self.entries[number]) for number in hit.entries)
+        is_theirs = any(owner.may_be_called(first_name) for owner in owners)
+        return not is_theirs and first_name not in cues.TITLES
 
     def _select_by_title(self, text: str, hit: Hit) -> frozenset[int]:
         """Those whom the title of a surname fits best. All other evidence is the resolver's."""

@@ -1,5 +1,6 @@
 """A title or rank before a registered name is part of that name, and makes no second person."""
 
+import re
 from collections.abc import Sequence
 
 from services.redaction.detectors.scoring.known_names import is_given_name
@@ -10,12 +11,21 @@ from services.redaction.domain.spans import Category, Span
 from shared.text.words import LETTER_WORD
 
 _TITLES_AND_POSTS = cues.TITLES | heads.ROLE_NOUNS
+_WORDS_OF_RANK = 2
+_RANKS = [
+    post.split()
+    for post, role in heads.ROLES.items()
+    if role in heads.STAFF_TITLES.values() and len(post.split()) == _WORDS_OF_RANK
+]
+_SHORT_WORD_BEFORE = re.compile(r"(?<![\w'-])([A-Z][A-Za-z]{1,2})\.? \Z")
+_REACH = 5  # characters of that word, with its stop and space
 
 
 def adopt_titled_names(text: str, spans: Sequence[Span]) -> list[Span]:
     """Return the spans, with each guess that only adds a title to a match given to the register.
 
-    A rank before a family's surname stays a guess: "PC Okafor" is seldom the father.
+    A rank before a family's surname stays a guess: "PC Okafor" is seldom the father. Whether
+    "Nurse Rao" is the GP of that name is for the resolver to say.
     """
     _starts, ends = registered_people(spans)
     adopted = []
@@ -25,19 +35,38 @@ def adopt_titled_names(text: str, spans: Sequence[Span]) -> list[Span]:
             adopted.append(match._replace(start=span.start))
         else:
             adopted.append(span)
-    return adopted
+    return [_take_cut_rank(text, span) for span in adopted]
 
 
 def _fits(title: str, match: Span, text: str) -> bool:
     """Return whether the words before a match are a title that its person may have."""
     if not _is_title(title):
         return False
-    if len(text[match.start : match.end].split()) > 1:
-        return True
-    # "Nurse Rao" is not the GP of that name.
-    last = LETTER_WORD.findall(title)[-1].lower()
-    may_be_theirs = last in cues.TITLES or last == "doctor" or last in match.label.lower().split()
-    return match.category is Category.STAFF and may_be_theirs
+    return match.category is Category.STAFF or len(text[match.start : match.end].split()) > 1
+
+
+def _take_cut_rank(text: str, span: Span) -> Span:
+    """Return a registered professional's name with a first word of its rank that is cut short."""
+    if not span.entry or span.category is not Category.STAFF:
+        return span
+    before = _SHORT_WORD_BEFORE.search(text, max(0, span.start - _REACH), span.start)
+    rank = LETTER_WORD.match(text, span.start, span.end)
+    if before and rank and rank.end() < span.end and _is_cut_rank([before[1], rank[0]]):
+        return span._replace(start=before.start())
+    return span
+
+
+def _is_cut_rank(words: Sequence[str]) -> bool:
+    """Return whether words are a rank of two words that are cut short: "Det Supt", "Det Con"."""
+    if len(words) != _WORDS_OF_RANK:
+        return False
+    first, second = (word.lower() for word in words)
+    if ordinary(first) or is_given_name(first):
+        return False
+    return any(
+        qualifier.startswith(first) and (second in heads.STAFF_TITLES or rank.startswith(second))
+        for qualifier, rank in _RANKS
+    )
 
 
 def shorten_title(written: str) -> str:
@@ -52,6 +81,8 @@ def shorten_title(written: str) -> str:
 def _is_title(written: str) -> bool:
     """Return whether some words end in a title, and none of them may be a first name."""
     words = LETTER_WORD.findall(written)
+    if _is_cut_rank(words):
+        return True
     if not words or words[-1].lower() not in _TITLES_AND_POSTS:
         return False
     # "Di Lee" may be Diane, and "DI Lee" is an inspector.

@@ -33,6 +33,7 @@ KIN = select_kin() - CHAT_KIN
 PARENTS = select_kin("parent")
 NEAR_KIN = select_kin("near")
 FAR_KIN = select_kin("far")
+STEP_KIN = select_kin("step")
 FEMALE_KIN = select_kin("female")
 MALE_KIN = select_kin("male")
 KIN_TITLES = select_kin("address")

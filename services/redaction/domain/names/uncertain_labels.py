@@ -6,6 +6,8 @@ UNCERTAIN = "not sure who"
 """All that relatives and the public are told: the candidates would say who shares a name."""
 SURNAME = "surname"
 """The label of a surname that stands for a family."""
+WORD = "Word"
+"""The label of a registered name that reads as a word. "[Mother] round bruise" would name her."""
 _LONGEST = 50
 
 

@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 
 from services.redaction.domain.marks.decisions import is_given
+from services.redaction.domain.names.uncertain_labels import WORD
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.recipients.policy import PARTLY_READ
 from services.redaction.domain.records import Proposal, ProposalState
@@ -82,12 +83,15 @@ def _is_found_again(mark: Proposal, old: Proposal) -> bool:
 def _may_follow_change(mark: Proposal, changed: Collection[str]) -> bool:
     """Return whether a mark depends on an entry whose label is among the ``changed``."""
     if mark.detector == "register" and not mark.entry and not mark.candidates:
-        return bool(changed)  # A family's surname does not say whose it is.
+        # A family's surname does not say whose it is, and a word is nobody's.
+        return bool(changed) and mark.label != WORD
     return any(label in changed for label in (mark.label, mark.entry, *mark.candidates))
 
 
 def _names_the_same(old: Proposal, mark: Proposal, register: Register) -> bool:
     """Return whether the old mark names nobody whom the fresh one doubts or contradicts."""
+    if mark.label == WORD:
+        return True  # It only asks whether a person is meant, and the old mark was accepted as one.
     if mark.candidates:
         return set(mark.candidates) == set(old.candidates)
     if old.entry or register.entry(old.label):
@@ -102,8 +106,8 @@ def _hides_as_much(old: Proposal, mark: Proposal) -> bool:
         return False
     if old.category in PARTLY_READ:
         return (old.category, old.label) == (mark.category, mark.label)
-    # Some recipients read a professional's role, or her name.
-    return old.category != Category.STAFF or mark.category == Category.STAFF
+    # Some recipients read a professional's role, or her name. A word may be that name.
+    return old.category != Category.STAFF or mark.category == Category.STAFF or mark.label == WORD
 
 
 def _covers(olds: Sequence[Proposal], mark: Proposal, text: str) -> bool:

@@ -15,6 +15,7 @@ from functools import lru_cache
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.naming import NAME
 from services.redaction.domain.detection.overlap import DROP_BELOW
+from services.redaction.domain.names.uncertain_labels import WORD
 from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.register.entries import EntryKind, Register
 from services.redaction.domain.spans import Category, Detect, Findings, Reason, Span, made_by
@@ -24,8 +25,7 @@ from services.redaction.proof.registered.register import Value, Values
 from services.redaction.proof.registered.search import View, search
 
 RULE = "disputed"
-LABEL = "Word"
-"""Not the person's label: "[Mother] round bruise" would say what she is called."""
+LABEL = WORD
 _WORD = re.compile(r"[^\W_]+")
 _BEFORE = re.compile(r"[^\W_]+[\W_]*$")
 _AFTER = re.compile(r"[\W_]*[^\W_]+")

@@ -33,7 +33,7 @@ from services.redaction.domain.names import person_labels
 from services.redaction.domain.names.labels import Labeller, without_number
 from services.redaction.domain.names.name_forms import NameForm, owners, shortens
 from services.redaction.domain.names.spellings import fold_name
-from services.redaction.domain.names.uncertain_labels import SURNAME, write_uncertain
+from services.redaction.domain.names.uncertain_labels import SURNAME, WORD, write_uncertain
 from services.redaction.domain.recipients.policy import is_numbered
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import (
@@ -96,7 +96,7 @@ def identify_names(
     joined_by_guess = _select_joined_by_guess(text, found, everybody, list_bearers)
     changing = {}
     for mention, candidates in found.items():
-        if mention.span.detector in _LEFT_ALONE or not mention.words:
+        if mention.span.detector in _LEFT_ALONE or mention.span.label == WORD or not mention.words:
             continue
         home = homes.get(mention.form)
         is_told_by_form = mention in joined_by_guess or mention in aliases

@@ -15,8 +15,10 @@ from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.entities.runs import LINKING, Token, head, is_word_name
 from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
+from services.redaction.detectors.scoring.known_names import is_given_name
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
+from services.redaction.detectors.scoring.shouted_verbs import is_shouted_verb
 from services.redaction.detectors.scoring.vocabulary import (
     MONTH_NAMES,
     ordinary,
@@ -68,6 +70,7 @@ _NEVER_SURNAMES = context.VERBS | words(
 _NICKED = words("aka a.k.a a.k.a. alias nicknamed by")
 _SECTION = 5_000  # characters within which the next heading is sought
 _SHORTEST = 4  # letters of a word that is a surname beside an initial
+_VERB_LIKE_SURNAME = 8  # letters of "SHILLING", which may follow a first name that no list has
 _NO_SURNAMES = heads.PLAIN | _ENDERS | TITLES | MONTH_NAMES | CARE_WORDS | cues.RELATIONS
 _NOBODYS = (
     _NO_SURNAMES
@@ -184,9 +187,13 @@ class PersonRules(BodyRules):
         """Whether a word for a kind of place ends a titled name, not the surname after a given one."""
         if self.tokens[at].text.isupper() and self._goes_on(self.tokens[at].low):
             return True
+        before = self.tokens[at - 1]
+        has_surname = not (is_given_name(before.low) or self._initial(before))
+        is_long = len(self.tokens[at].low) > _VERB_LIKE_SURNAME
+        if has_surname and is_long and is_shouted_verb(self.text, self.tokens[at].start):
+            return True
         if self.tokens[at].low not in _ENDERS:
             return False
-        before = self.tokens[at - 1]
         if at - 1 == first and len(before.low) == 1 and "." in before.text:
             return False
         led = at - 1 == first and (self._given(before) or len(before.low) == 1)

@@ -21,6 +21,7 @@ from services.redaction.detectors.entities.names.shape import (
     SURNAMES_TOO,
     WORD,
     are_initials,
+    is_word_in_capitals,
 )
 from services.redaction.detectors.entities.runs import LINKING, NAME, head
 from services.redaction.detectors.scoring import context
@@ -145,6 +146,8 @@ def _parts(row: str) -> tuple[Part, ...]:
     for at, (_, _, word) in enumerate(parts[1:], 1):
         if word.lower() == "nee":
             return tuple(parts[:at])  # it announces another name, which ``cued`` finds
+        if is_word_in_capitals(word):
+            return tuple(parts[:at])
         if head(word.lower()) and word.lower() not in WORD_NAMES:
             return ()
         if not _as_surname(word) and not _is_initial(word):

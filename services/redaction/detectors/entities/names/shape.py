@@ -198,8 +198,17 @@ def _comes_last(text: str, more: re.Match[str]) -> bool:
         return ends or no_word or _NO_VERB.match(text, more.end()) is not None
     if written.isupper() and (low in _SAID or (written in ACRONYMS and low not in WORD_NAMES)):
         return False
+    if is_word_in_capitals(written):
+        return False
     named = low in SURNAMES_TOO or (low not in NEVER_LAST and not head(low))
     return named and (ends or not _MORE.match(text, more.end()))
+
+
+def is_word_in_capitals(written: str) -> bool:
+    """Whether capitals after a first name are no surname and no initials: "Was Kayden OK?"."""
+    low = written.lower()
+    is_name = low in SHORT or low in WORD_NAMES
+    return written in context.ACRONYMS and ordinary(low) and not is_name
 
 
 def _wants_surname(last: str) -> bool:

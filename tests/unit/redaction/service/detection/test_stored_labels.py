@@ -102,6 +102,10 @@ HARMLESS = {
         "The case 12/03/2026 was closed.",
         guess("12/03/2026", Category.CASE_NUMBER, "case number"),
     ),
+    "verb in capitals": (
+        "INSP AMADI AUTHORISES PPO",
+        guess("INSP AMADI AUTHORISES PPO", STAFF, "Police Officer"),
+    ),
     "class": ("He moved to Kestrel Class today.", guess("Kestrel Class", PERSON, "Person")),
 }
 LEAKING = {
@@ -164,6 +168,19 @@ def test_another_label_for_hidden_words_closes_nothing_and_asks_nothing(room, mo
 
         assert (room.sent("edition.withdrawn"), list_marks(room)) == ([], marks)
         assert room.review("doc-1").state is state
+
+
+def test_a_word_that_was_accepted_as_a_registered_name_closes_nothing(room, monkeypatch):
+    """Today's search only asks again what the officer has answered."""
+    entries = [*ENTRIES, {"label": "Lodger", "kind": "person", "names": ["Mark Holroyd"]}]
+    mark = match("MARK", "Lodger", "Lodger")
+    approve_as_before(room, monkeypatch, "RED MARK SEEN ON CHILD", mark, entries=entries)
+    marks = list_marks(room)
+
+    room.register({"entries": [*entries, AUNT]})
+    settle(room)
+
+    assert (room.sent("edition.withdrawn"), list_marks(room)) == ([], marks)
 
 
 @pytest.mark.parametrize("kind", LEAKING)
