@@ -47,6 +47,9 @@ _KIN_OPENS = re.compile(
     rf"(?i)(?:\A|[.!?] +|[\n\t])(?:(?:{_WHOSE}){{1,2}}|[mp]aternal )?"
     rf"({_RELATION})(?:[,:]| is| was| [-\u2013]) \Z"
 )
+_KIN_LISTED_BEFORE = re.compile(rf"(?<=[a-z,] )(?=[A-Z][a-z])(?i:{_RELATION}), \Z")
+_KIN_LISTED_AFTER = re.compile(rf", (?=[A-Z][a-z])(?i:{_RELATION})\b(?!['\u2019]s)")
+_ENDS_WITH_WHOSE = re.compile(rf"(?i)\b{_WHOSE}\Z")
 _OWNER_BEFORE = re.compile(r"([A-Za-z]+)['\u2019]s\s\Z")
 _CLOSED = re.compile(r"[,.;)\n]| \(|\Z")
 _BREAK = re.compile(r"\n\s*\n|[.!?][\"'\u201d\u2019)]*\n|\t[^\t\n]*\n")
@@ -237,6 +240,9 @@ def _read_cues(text: str, span: Span, title: str) -> tuple[str, str, str]:
     is_owner = text.startswith(("'s", "\u2019s"), span.end)
     if is_owner or gap[:1] in ".\n" or (gap != " " and not _CLOSED.match(text, span.end)):
         word = ""
+    is_first_name = text[span.start : span.end].isalpha()
+    if is_first_name and _is_listed_before(text, span.start):
+        word = ""
     after = _KIN_AFTER.match(text, span.end)
     lead = text[span.start : span.end].lower().split()[:-1]
     said = (
@@ -250,6 +256,13 @@ def _read_cues(text: str, span: Span, title: str) -> tuple[str, str, str]:
     if before and gap == " " and before[1].isupper():
         post = post or heads.STAFF_TITLES.get(word, "")
     return title, kin, "" if kin else post
+
+
+def _is_listed_before(text: str, start: int) -> bool:
+    """Return whether a kinship is somebody else's name in a list: "drew Mummy, Harvey, Nana"."""
+    reach = max(0, start - _REACH)
+    listed = _KIN_LISTED_BEFORE.search(text, reach, start)
+    return listed is not None and not _ENDS_WITH_WHOSE.search(text, reach, listed.start())
 
 
 def _read_kin(text: str, found: re.Match[str] | None) -> str:
@@ -268,7 +281,9 @@ def _read_far_kin(text: str, span: Span, *, is_owner: bool) -> str:
     if is_owner:
         return ""
     opening = _KIN_OPENS.search(text, max(0, span.start - 2 * _REACH), span.start)
-    said = (_read_kin(text, _KIN_STATED.match(text, span.end)), _read_kin(text, opening))
+    is_listed = text[span.start : span.end].isalpha() and _KIN_LISTED_AFTER.match(text, span.end)
+    stated = None if is_listed else _KIN_STATED.match(text, span.end)
+    said = (_read_kin(text, stated), _read_kin(text, opening))
     return _find_first(said, cues.FAR_KIN)
 
 

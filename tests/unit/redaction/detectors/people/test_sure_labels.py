@@ -64,6 +64,8 @@ def test_a_name_with_a_word_that_the_register_lacks_is_in_doubt_in_every_file():
         ("Paternal grandfather: Colin Rudkin", f"Paternal grandfather: {DOUBT}"),
         ("Colin Rudkin - grandfather", f"{DOUBT} - grandfather"),
         ("Colin Rudkin, grandfather, rang.", f"{DOUBT}, grandfather, rang."),
+        ("She drew Mummy, Imogen, Grandad.", "She drew Mummy, [Child A], Grandad."),
+        ("I met her Grandad, Colin, there.", f"I met her Grandad, {DOUBT}, there."),
         ("I told mum Imogen was well.", "I told mum [Child A] was well."),
         ("I rang my brother Colin Rudkin.", "I rang my brother [Father]."),
         (
