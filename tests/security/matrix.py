@@ -21,7 +21,16 @@ from werkzeug.test import TestResponse
 
 from shared.contracts.events import SERVICES
 from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
-from shared.domain.access.policy import NOWHERE, Action, Membership, Role, Subject, Target, allows
+from shared.domain.access.policy import (
+    NOWHERE,
+    Action,
+    Membership,
+    Role,
+    Subject,
+    Target,
+    allows,
+    select_working_roles,
+)
 from shared.web.access.guard import Mark, mark_of
 from shared.web.access.tokens import service_token
 from tests.platform_kit import FakeClock
@@ -75,7 +84,8 @@ class Visitor:
         """The policy's view of the visitor; nobody once they are shut out."""
         if not self.active:
             return Subject()
-        return Subject(self.person, self.roles, self.agency, self.memberships, self.service)
+        working = select_working_roles(self.memberships)
+        return Subject(self.person, self.roles, self.agency, working, self.service)
 
 
 ON_CASE = (

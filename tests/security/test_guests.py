@@ -7,7 +7,17 @@ import pytest
 from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint, read
 from shared.domain.access.policy import Action, Membership, Role
 from shared.domain.errors import Refused
-from tests.security.matrix import AGENCY, CASE, OWNER, REACHED, Keyring, Tested, Visitor, straight
+from tests.security.matrix import (
+    AGENCY,
+    CASE,
+    OWNER,
+    REACHED,
+    STRANGER,
+    Keyring,
+    Tested,
+    Visitor,
+    straight,
+)
 from tests.security.route_objects import BUILDERS, World
 
 EVERY_ROLE = frozenset(Membership(CASE, role, "REVIEWER") for role in Role)
@@ -36,19 +46,21 @@ def services(tmp_path, make_database, clock) -> list[Tested]:
     return built
 
 
-def claims(service: Tested, role: Role, bound_to: str) -> AccessClaims:
+def claims(service: Tested, role: Role, bound_to: str, person: str = OWNER) -> AccessClaims:
     """A guest's, as the front desk makes them."""
     now = int(service.clock.now().timestamp())
-    made = AccessClaims(TokenKind.GUEST, "intake", OWNER, "lockgate", now, now + 300, "ses-1", 1)
+    made = AccessClaims(TokenKind.GUEST, "intake", person, "lockgate", now, now + 300, "ses-1", 1)
     return replace(made, roles=(role.value,), agency=AGENCY, scopes=(bound_to,))
 
 
-def reached(services: list[Tested], role: Role, bound_to: str) -> dict[str, set[Action]]:
+def reached(
+    services: list[Tested], role: Role, bound_to: str, person: str = OWNER
+) -> dict[str, set[Action]]:
     """Every address that lets this guest through, and the actions behind it."""
     found: dict[str, set[Action]] = {}
     for service in services:
         client = service.app.test_client()
-        token = mint(claims(service, role, bound_to), service.keys.signer("intake"))
+        token = mint(claims(service, role, bound_to, person), service.keys.signer("intake"))
         client.set_cookie("lockgate-access", token)
         sent = {"Sec-Fetch-Site": "same-origin", "X-CSRFToken": service.form_token(client, "ses-1")}
         for rule, method, mark in service.routes():
@@ -83,13 +95,14 @@ def test_a_relative_reaches_their_own_bundle_and_nothing_else(services):
 
 
 def test_an_officer_reaches_their_own_request_and_nothing_else(services):
-    """Bound to another request, they reach nothing of the same case and agency."""
-    found = reached(services, Role.AGENCY_OFFICER, "req-own")
+    """Bound to another request, or as a relative on the case, they reach nothing of it."""
+    found = reached(services, Role.AGENCY_OFFICER, "req-own", STRANGER)
     own = {path for path in found if any(about in path for about in ABOUT_A_REQUEST)}
     assert found.keys() - own == {*STAYING, TEMPLATE}
     assert all(path.startswith("intake ") for path in own)
     assert set().union(*(found[path] for path in own)) == OF_AN_OFFICER
-    assert reached(services[:1], Role.AGENCY_OFFICER, "req-third").keys() == STAYING
+    assert reached(services[:1], Role.AGENCY_OFFICER, "req-third", STRANGER).keys() == STAYING
+    assert reached(services[:1], Role.AGENCY_OFFICER, "req-own", OWNER).keys() == STAYING
 
 
 @pytest.mark.parametrize("scopes", [(), ("",), ("req-1", "req-2")])

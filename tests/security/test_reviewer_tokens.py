@@ -7,7 +7,7 @@ import csv
 import io
 import zipfile
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import count
 
@@ -19,7 +19,7 @@ from services.intake import inner_api
 from services.intake.people.access import DirectoryAccess
 from services.intake.people.handlers import directory, reviewer_tokens
 from services.intake.people.handlers.signing_in import sign_in
-from services.intake.people.records import Person, ReviewerToken
+from services.intake.people.records import CaseMembership, Person, ReviewerToken
 from shared.contracts.inner_wire import TOKEN_HOLDER
 from shared.crypto.recipients import RecipientSecret, Suite
 from shared.domain.errors import Unavailable
@@ -287,6 +287,15 @@ def test_a_hold_after_a_restore_closes_it(reviewer):
         uow.commit()
     assert reviewer.try_downloads() == {(403, "paused")}
     assert reviewer.program.get(RELEASES).json == []
+
+
+def test_a_token_does_not_work_for_a_relative_on_the_case(reviewer, story):
+    """An earlier release let one account have both roles."""
+    with story.site.parts.people.uow_factory() as uow:
+        [own] = uow.find(CaseMembership, person=reviewer.id)
+        uow.add(replace(own, id="mem-relative", role="family", audience="FAMILY:Aunt", revision=0))
+        uow.commit()
+    assert reviewer.program.get(RELEASES).status_code == 401
 
 
 def test_nothing_is_given_while_intake_cannot_be_asked(reviewer, monkeypatch):

@@ -412,6 +412,14 @@ class Target:
 NOWHERE = Target()
 
 
+def select_working_roles(
+    held: frozenset[Membership], recalled: frozenset[Membership] = frozenset()
+) -> frozenset[Membership]:
+    """A relative's professional role on the same case, from an earlier release, does not work."""
+    related = {role.case for role in held | recalled if role.role is Role.FAMILY}
+    return frozenset(role for role in held if role.role is Role.FAMILY or role.case not in related)
+
+
 def _reaches(subject: Subject, role: Role, scope: Scope, target: Target) -> bool:
     if scope is Scope.ANY:
         return role in subject.roles

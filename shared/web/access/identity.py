@@ -11,7 +11,7 @@ from enum import StrEnum
 from typing import Protocol
 
 from shared.domain.access.access_tokens import AccessClaims, TokenKind, Verify, read
-from shared.domain.access.policy import Membership, Role, Subject
+from shared.domain.access.policy import Membership, Role, Subject, select_working_roles
 from shared.domain.copies.audience import AudienceKind
 from shared.domain.errors import Refused
 from shared.ports import reviewer_tokens
@@ -145,11 +145,14 @@ class Door:
             return Denied.EXPIRED if guest else Denied.INVALID
         if standing is not None and standing.revision > claims.revision:
             return Denied.EXPIRED
+        working = frozenset[Membership]()
+        if standing:
+            working = select_working_roles(standing.memberships, standing.recalled)
         subject = Subject(
             person=claims.subject,
             roles=_roles(claims),
             agency=claims.agency,
-            memberships=_list_working_roles(standing) if standing else frozenset(),
+            memberships=working,
             bound_to=claims.scopes[0] if guest else "",
             recalled=standing.recalled if standing else frozenset(),
             waiting=standing.waiting if standing else frozenset(),
@@ -173,13 +176,6 @@ class Door:
             return Denied.INVALID
         subject = Subject(person=claims.subject, roles=_roles(claims), agency=claims.agency)
         return Identity(subject, scopes=frozenset(claims.scopes))
-
-
-def _list_working_roles(standing: Standing) -> frozenset[Membership]:
-    """A relative's professional role on the same case, from an earlier release, does not work."""
-    held = standing.memberships
-    related = {role.case for role in held | standing.recalled if role.role is Role.FAMILY}
-    return frozenset(role for role in held if role.role is Role.FAMILY or role.case not in related)
 
 
 def _roles(claims: AccessClaims) -> frozenset[Role]:
