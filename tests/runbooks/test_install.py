@@ -9,7 +9,6 @@ import signal
 import subprocess
 import sys
 import tempfile
-import tomllib
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
@@ -19,6 +18,7 @@ import lxml.html
 import pytest
 import requests
 
+from services.commands.answers_file import read_answers
 from services.commands.demo.command import answers
 from services.commands.demo.free_port import free_port
 from services.commands.demo.stories.client import Player, wait_for
@@ -55,7 +55,9 @@ def shell(tmp_path: Path, mail: Relay) -> Iterator[dict[str, str]]:
     port, passphrase = free_port(), tmp_path / "root.passphrase"
     passphrase.write_text("some words\n")
     passphrase.chmod(0o400)
-    given = tomllib.loads(typed(PAGE, "2.", "toml").replace("Not asked for:", ""))
+    answers = tmp_path / "answers.toml"
+    answers.write_text(typed(PAGE, "2.", "toml").replace("Not asked for:", ""))
+    given = read_answers(answers)
     given |= dict.fromkeys(("certificate", "certificate_key"), str(tmp_path / "relay.pem"))
     given["backup_recovery_key_file"] = str(tmp_path / "offline" / "recovery.key.public")
     with (

@@ -104,12 +104,27 @@ def gather_variables(
     if ask and site == LIVE and "keyring_mirrors" not in given:
         found |= ask_for_mirror(found, ask)
     if site == PILOT:
-        found |= _name_all({"mail_url": NO_MAIL, "panel_mailbox": "panel@rehearsal.invalid"})
-        found |= _name_all({"rehearsal": "true", "panel_url": "", "panel_key_file": ""})
+        found |= _list_pilot_variables(found[variable("keyring_mirrors")])
     for name, value in found.items():
         if re.search(r'["\\]', value) or not value.isprintable():
             raise Invalid("setup-answer", f'Write {name} on one line, without " or \\.')
     return found
+
+
+def _list_pilot_variables(mirrors: str) -> dict[str, str]:
+    """A pilot sends nothing, and keeps its keys out of the live site's mirror."""
+    if mirrors == _list_defaults(LIVE)["keyring_mirrors"]:
+        mirrors = _list_defaults(PILOT)["keyring_mirrors"]
+    return _name_all(
+        {
+            "mail_url": NO_MAIL,
+            "panel_mailbox": "panel@rehearsal.invalid",
+            "rehearsal": "true",
+            "panel_url": "",
+            "panel_key_file": "",
+            "keyring_mirrors": mirrors,
+        }
+    )
 
 
 def _offer(words: str, earlier: str, ask: Callable[[str], str]) -> str:

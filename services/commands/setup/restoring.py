@@ -26,7 +26,7 @@ from shared.adapters.blobs.folder import FolderBlobs
 from shared.adapters.keys.file import FileKeys, list_older_files, read_passphrase
 from shared.crypto.recipients import RecipientSecret
 from shared.crypto.root import protect_root, root_key_id, unprotect_root
-from shared.domain.errors import Conflict, Corrupt, Invalid
+from shared.domain.errors import Conflict, Corrupt, Invalid, LockgateError
 from shared.files.durable import keep_first, write_whole
 from shared.files.mounts import find_share_server
 from shared.runtime import compose
@@ -92,7 +92,14 @@ def read_saved_settings(site: str, settings: Settings, given: Restore) -> SavedS
     """Return the settings in the backup that will be restored, if it holds any."""
     _check_place(site, settings)
     store, _, _ = _open_store(site, settings, given)
-    manifest = choose_backup(store, given.backup, backups.nothing)  # the plan warns of the others
+    unopened: list[str] = []
+    try:
+        manifest = choose_backup(store, given.backup, unopened.append)
+    except LockgateError:
+        # Otherwise the plan names these backups, just before the one that it will restore.
+        for warning in unopened:
+            click.echo(warning, err=True)
+        raise
     if manifest.settings and not store.is_whole(manifest.settings):
         click.echo("The backup's settings are damaged. Give yours as answers.", err=True)
         return None
