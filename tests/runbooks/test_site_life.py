@@ -215,9 +215,10 @@ def install(machine: Machine, runbook: Path, release: Path, model: Path, umask: 
     machine.hand_in(model, "/root/model")
     lines = re.findall(r"(?m)^# ((?:sha256sum|tar|make) .*)", runbook.read_text())
     machine.run("\n".join([f"umask {umask}; cd first; export FROM=/root/model", *lines]))
-    known = runbook.read_text()
-    answers = [line for line in ANSWERS.splitlines(keepends=True) if line.split()[0] in known]
-    (machine.root / "root/answers.toml").write_text("".join(answers))
+    answers = ANSWERS
+    if "keyring_snapshot_days" not in runbook.read_text():  # an earlier release would refuse it
+        answers = re.sub(r"(?m)^keyring_snapshot_days.*\n", "", answers)
+    (machine.root / "root/answers.toml").write_text(answers)
 
 
 def trust(machine: Machine) -> None:
