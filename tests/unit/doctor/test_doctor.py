@@ -87,6 +87,7 @@ def test_an_installation_in_use_is_fine(settings: Settings) -> None:
     settings = replace(settings, keyring_mirrors=(f"file://{settings.data_dir.parent}/mirror",))
     for service in SERVICES:
         migrate(service, compose.open_database(settings, service))
+    compose.make_buckets(settings)
     compose.open_keys(settings)
     found = verdicts(settings)
     assert {found[f"database of {name}"] for name in SERVICES} == {OK}
