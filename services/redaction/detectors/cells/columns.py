@@ -70,14 +70,13 @@ def _find_parts_of_birth(
             dates.append({})
         if part:
             dates[-1][part] = at
-    return {
-        at: said
-        for columns in dates
-        for column, said in births.items()
-        if column in columns.values()
-        for part, at in columns.items()
-        if part != "y"
-    }
+    found: dict[int, Heading] = {}
+    for columns in dates:
+        day_and_month = [at for part, at in columns.items() if part != "y"]
+        for column, said in births.items():
+            if column in columns.values():
+                found |= dict.fromkeys(day_and_month, said)
+    return found
 
 
 class Columns:

@@ -55,7 +55,7 @@ def list_strangers(mentions: Iterable[Mention]) -> list[tuple[Person, list[int]]
 def describe_stranger(form: NameForm, own: Sequence[Mention]) -> Person:
     """An unregistered person, from their mentions."""
     named = (mention for mention in own if not mention.is_called_by_post)  # not by a match's label
-    staff = (one.span.label for one in named if one.span.category is Category.STAFF)
+    staff = (mention.span.label for mention in named if mention.span.category is Category.STAFF)
     posts = Counter(without_number(one) for one in staff if not is_uncertain(one))
     post = max(posts, key=lambda one: (one != "Professional", posts[one]), default=own[0].post)
     told = {word for one in own for word in (one.title, one.kin)} - {""}
@@ -124,9 +124,9 @@ class Everybody:
         self, entries: Iterable[Entry], strangers: Iterable[Person], apart: Collection[str] = ()
     ) -> None:
         self._apart = apart
-        people = [one for one in entries if one.kind is EntryKind.PERSON]
+        people = [entry for entry in entries if entry.kind is EntryKind.PERSON]
         self._births = {entry.label: entry.dob for entry in people}
-        self.registered = {one.label: describe_entry(one, people) for one in people}
+        self.registered = {entry.label: describe_entry(entry, people) for entry in people}
         self._by_word: dict[str, list[Person]] = defaultdict(list)
         for one in self.registered.values():
             self._add(one)

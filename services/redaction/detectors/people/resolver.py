@@ -53,7 +53,7 @@ def resolve_mentions(
     _demote_by_title(mentions, fits)
     sure = [_find_only(its) for its in fits]
     present = set(filter(None, sure))
-    in_full = {who for one, who in zip(mentions, sure, strict=True) if one.is_full}
+    in_full = {who for mention, who in zip(mentions, sure, strict=True) if mention.is_full}
     beside = {(one.sentence, who) for one, who in zip(mentions, sure, strict=True)}
     as_typed = _list_names_as_typed(mentions, fits)
     namesakes = _Namesakes(mentions, fits, everybody)
@@ -180,7 +180,7 @@ def _list_fits(
         fits = {
             person: fit
             for person, fit in fits.items()
-            if person.entry or all(name[:1] != words for name in person.names if name[1:])
+            if not _is_strangers_first_name(words, person)
         }
     if mention.is_full and any(one.entry and words in one.names for one in fits):
         # A registered name, written whole, is not the beginning of a stranger's longer one. Nor is
@@ -268,6 +268,11 @@ def _is_unlikely(mention: Mention, person: Person, fit: Fit) -> bool:
     # "Nurse Rao" need not be the GP of that name.
     has_other_post = mention.is_called_by_post and mention.post.lower() not in person.post.lower()
     return fit is Fit.POSSIBLE or is_colleague or has_other_post or is_other_kin(mention, person)
+
+
+def _is_strangers_first_name(words: tuple[str, ...], person: Person) -> bool:
+    full_names = (name for name in person.names if len(name) > 1)
+    return not person.entry and any(name[:1] == words for name in full_names)
 
 
 def _lacks_title(mention: Mention, person: Person) -> bool:

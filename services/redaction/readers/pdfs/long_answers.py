@@ -6,7 +6,7 @@ other words. So the page is read without that field, and the whole answer follow
 
 import ctypes
 import unicodedata
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 import pypdfium2.raw as pdfium
@@ -56,15 +56,11 @@ def find_long_answers(
         letters = _keep_letters(answer.text)
         if len(letters) <= 1:
             continue  # An X often overfills its box, and means nothing in any other place.
-        own = [
-            drawing
-            for drawing in drawings
-            if drawing.letters in letters
-            and any(_overlap(box, answer.box) for box in drawing.boxes.values())
-        ]
+        parts = [drawing for drawing in drawings if drawing.letters in letters]
+        own = [drawing for drawing in parts if _touches(drawing.boxes.values(), answer.box)]
         if own and not any(_shows_whole(drawing, letters, answer.box) for drawing in own):
             fullest = max(own, key=lambda drawing: len(drawing.letters))
-            is_covered = any(_overlap(box, answer.box) for box in drawn_over)
+            is_covered = _touches(drawn_over, answer.box)
             is_hidden = is_covered or not _leaves_ink(page, fullest)
             found.append(LongAnswer(answer.box, answer.text, is_hidden))
     page.close()
@@ -114,6 +110,10 @@ def _fits(line: Box, box: Box) -> bool:
     return beyond_across <= _PAST_THE_END and beyond_down <= max(
         _PAST_THE_END, _OF_A_LINE * min(line[2] - line[0], line[3] - line[1])
     )
+
+
+def _touches(boxes: Iterable[Box], field: Box) -> bool:
+    return any(_overlap(box, field) for box in boxes)
 
 
 def _overlap(first: Box, second: Box) -> bool:

@@ -46,12 +46,14 @@ def answers_on(page: Any) -> list[Answer]:
 def list_drawn_over(page: Any) -> list[Box]:
     """Return the boxes of the annotations with which a sender may have hidden an answer."""
     notes = page.obj.get("/Annots")
-    return [
-        box
-        for note in islice(notes if isinstance(notes, pikepdf.Array) else (), MOST_FIELDS)
-        if isinstance(note, Dictionary) and note.get("/Subtype") not in _HIDE_NOTHING
-        if (box := _find_box(note))
-    ]
+    if not isinstance(notes, pikepdf.Array):
+        return []
+    boxes = []
+    for note in islice(notes, MOST_FIELDS):
+        may_hide = isinstance(note, Dictionary) and note.get("/Subtype") not in _HIDE_NOTHING
+        if may_hide and (box := _find_box(note)):
+            boxes.append(box)
+    return boxes
 
 
 def with_answers_drawn(file: BinaryIO) -> bytes | None:

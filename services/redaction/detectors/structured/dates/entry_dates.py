@@ -44,8 +44,8 @@ def heads_an_entry(text: str, start: int, end: int) -> bool:
 def _read_opening_day(text: str) -> date | None:
     """Return the day with which a line or cell begins."""
     words = text.lstrip(_BULLETS)[:_LONGEST_DATE].split()
-    openings = (" ".join(words[:count]).rstrip(":,") for count in range(1, _MOST_WORDS + 1))
-    return next(
-        (day for some in openings if (found := read_date(some)) and (day := found.read.exact())),
-        None,
-    )
+    for count in range(1, _MOST_WORDS + 1):
+        found = read_date(" ".join(words[:count]).rstrip(":,"))
+        if found and (day := found.read.exact()):
+            return day
+    return None

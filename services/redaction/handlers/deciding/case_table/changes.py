@@ -277,14 +277,12 @@ def _list_also_answered(
     names = [written for term in row.terms for written in term.written]
     if not marks or not is_one_question(names[0], marks[0].candidates, work.register):
         return []
-    words_by_group = {
-        group: next(iter(term.written))
-        for other in work.case.rows
-        if other is not row
-        for term in other.terms
-        for group in term.marks
-        if group.state is ProposalState.OPEN and is_uncertain(group.key.label)
-    }
+    other_terms = [term for other in work.case.rows if other is not row for term in other.terms]
+    words_by_group = {}
+    for term in other_terms:
+        for group in term.marks:
+            if group.state is ProposalState.OPEN and is_uncertain(group.key.label):
+                words_by_group[group] = next(iter(term.written))
     labeller = work.case.terms.labeller
     doubts = [
         (labels.rename_candidates(mark, work.register, labeller), words_by_group[group])

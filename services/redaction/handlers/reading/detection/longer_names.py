@@ -44,14 +44,16 @@ def list_reached(
     If it is somebody else, "Craig" may be either of them.
     """
     is_registered = register.entry(answer) is not None
-    return [
-        mark
-        for mark, written in marks
-        if mark.state is ProposalState.OPEN
-        and answer in mark.candidates
-        and set(mark.candidates) == set(question.candidates)
-        and (is_registered or is_one_question(written, mark.candidates, register))
-    ]
+    reached = []
+    for mark, written in marks:
+        asks_the_same = set(mark.candidates) == set(question.candidates)
+        if mark.state is not ProposalState.OPEN or not asks_the_same:
+            continue
+        if answer not in mark.candidates:
+            continue
+        if is_registered or is_one_question(written, mark.candidates, register):
+            reached.append(mark)
+    return reached
 
 
 def load_misfits(
