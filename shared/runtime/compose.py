@@ -327,13 +327,14 @@ def is_root_key_lost(
     """
     if has_root():
         return False
-    has_backups = backups is not None and _has_backups(backups)
-    was_used = has_backups or _has_keyring_been_used(settings, opens_stores=opens_stores)
+    was_backed_up = backups is not None and has_backups(backups)
+    was_used = was_backed_up or _has_keyring_been_used(settings, opens_stores=opens_stores)
     # Asked again, because another process may have made the first keys meanwhile.
     return was_used and not has_root()
 
 
-def _has_backups(folder: Path) -> bool:
+def has_backups(folder: Path) -> bool:
+    """Return whether a folder holds a backup. Raises Unavailable if it cannot be read."""
     try:
         return bool(list_matches(folder, "backups/*"))
     except OSError as error:

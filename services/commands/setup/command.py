@@ -40,6 +40,7 @@ from services.commands.setup.restoring import (
     restore_data,
 )
 from shared.domain.errors import Invalid, LockgateError
+from shared.runtime import compose
 from shared.settings import Settings, variable
 
 
@@ -127,7 +128,7 @@ def _read_earlier_answers(site: str) -> dict[str, str]:
 
 def _list_first_settings(site: str, earlier: Mapping[str, str]) -> dict[str, str]:
     """Only a new site prunes unasked: another's administrator may count on every backup."""
-    is_new = not has_settings(earlier) and not any(machine.name_backups(site).glob("backups/*"))
+    is_new = not has_settings(earlier) and not compose.has_backups(machine.name_backups(site))
     return {"LOCKGATE_BACKUP_DAYS": "30"} if is_new else {}
 
 

@@ -66,7 +66,7 @@ def _check_place(site: str, settings: Settings) -> None:
             "it, run setup without --restore. To replace it, stop it and move that folder aside.",
         )
     place = name_backups(site)
-    if not any(place.glob("backups/*")):
+    if not compose.has_backups(place):
         raise Invalid("backup-missing", f"Mount or copy the backups at {place} first.")
 
 
