@@ -58,7 +58,7 @@ from services.redaction.handlers.reading.safeguards import (
 )
 from services.redaction.handlers.reading.twins import on_document_withdrawn, on_wrong_file_decided
 from services.redaction.handlers.reading.versions import ended_versions
-from services.redaction.handlers.rules.catching_up import catch_up, catch_up_passages
+from services.redaction.handlers.rules.catching_up import catch_up_case, catch_up_passages
 from services.redaction.handlers.rules.name_changes import follow_names
 from services.redaction.handlers.rules.withholding import likenesses
 from services.redaction.handlers.rules.withholding.case_secrets import get_version
@@ -67,6 +67,7 @@ from services.redaction.readers.recognition.ppocr.files import find_models
 from services.redaction.web import api, pages
 from services.redaction.web.board import api as board_api
 from services.redaction.web.case_table import api as table_api
+from services.redaction.web.catching_up import catch_up_when_opened
 from services.redaction.web.chronology import api as chronology_api
 from services.redaction.web.chronology import page as chronology
 from services.redaction.web.copies import file_titles
@@ -188,6 +189,7 @@ def build(
     close_pages(application, partial(is_case_destroyed, vault=vault), kept=("/cases/<case>/board",))
     waiting.hold_requests(application, units)
     close_wrong_files(application, units)
+    catch_up_when_opened(application, desk)
     stop_copies_at_once(application, units, vault)
     application.config[READS_FIRST] = True  # reading a case writes much, and for long
     application.jinja_env.globals["list_outages"] = partial(list_outages, safeguards, units, clock)
@@ -263,7 +265,7 @@ def _consumers(
             if destroyed:
                 uow = units()
                 commit_with_retry(partial(stored_passages.forget_wordings, case, uow, vault), uow)
-            catch_up(case, units, vault, workshop.clock.now())
+            catch_up_case(case, units, vault, workshop.clock.now())
             if destroyed and event.type != "names.changed":
                 read_text = partial(read, ocr=False)
                 destroyed_files.search_surviving_copies(case, destroyed, read_text, units, vault)

@@ -15,7 +15,7 @@ _WORKING = """
     person_access question_fact reading_place reopening search_index upload_part deferred_work
     change_token page_starts roles_fact roles_version likeness sealed_words sealed_passage
     approved_copy closed_item twin_fact wrong_file_fact left_out_sentences copy_search
-    safeguard_outage conversion_fact pause_note awaited_answer routine"""
+    safeguard_outage conversion_fact pause_note awaited_answer routine term_index"""
 PRIVATE_NOTES = frozenset({"marked_passage", "reader_note", "row_note"})
 OMITTED_TABLES = frozenset(f"{_CREDENTIALS} {_KEYS} {_WORKING}".split())
 

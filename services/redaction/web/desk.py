@@ -60,7 +60,8 @@ from services.redaction.handlers.reading.open_files import OpenFiles
 from services.redaction.handlers.reading.register import registers
 from services.redaction.handlers.reading.repeats import carrying_over
 from services.redaction.handlers.reading.twins import hold_document
-from services.redaction.handlers.rules.catching_up import catch_up
+from services.redaction.handlers.rules.catching_up import catch_up, catch_up_to_send, list_behind
+from services.redaction.handlers.rules.reconciling import catch_up_documents
 from services.redaction.handlers.rules.withholding.case_secrets import get_version
 from services.redaction.readers.host.client import RenderedPage, read_document, render_pages
 from services.redaction.web.paper_secrets import require_read_for_secrets
@@ -72,6 +73,7 @@ from shared.ports.clock import Clock
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.system.cores import count_cores
 from shared.web.access.guard import identity, may
 
@@ -389,7 +391,7 @@ class Desk:
     def accept_rest(self, document: str) -> int:
         """Accept what is still open in a document, and the other places of those words in it."""
         made = self.apply_change(document, "accept-rest")
-        catch_up(made.case, self.units, self.vault, self.clock.now(), document)
+        catch_up(made.case, [document], self.units, self.vault, self.clock.now())
         with self.units() as uow:
             more = uow.count(Proposal, document=document, state=ProposalState.OPEN)
         return made.changed + (self.apply_change(document, "accept-rest").changed if more else 0)
@@ -441,9 +443,10 @@ class Desk:
     def submit(self, document: str) -> None:
         """Hand a decided document on; in a browser, once every page was shown."""
         case = self._review(document).case
-        catch_up(case, self.units, self.vault, self.clock.now(), document)
+        catch_up_to_send(case, document, self.units, self.vault, self.clock.now())
         words = carrying_over.open_copied_files(document, self.units, self.vault)
         with self._change() as uow:
+            self._catch_up_within(case, document, uow)
             approvals.submit(
                 document, person=identity().actor, uow=uow, clock=self.clock, vault=self.vault
             )
@@ -550,6 +553,7 @@ class Desk:
         for copy in copies:
             copy.describe_pages()  # This builds it, which must not happen in a transaction.
         with self._change() as uow:
+            self._catch_up_within(uow.get(Review, document).case, document, uow)
             return approvals.approve(
                 document,
                 audiences,
@@ -561,6 +565,12 @@ class Desk:
                 clock=self.clock,
                 require_read=partial(copy_reading.require_read, copies),
             )
+
+    def _catch_up_within(self, case: str, document: str, uow: UnitOfWork) -> None:
+        """Take in a name that arrived a moment ago. If it changes anything, the step is refused."""
+        with ignore_destroyed_key():
+            if list_behind(case, [document], uow, self.vault):
+                catch_up_documents(case, [document], uow, self.vault, self.clock.now())
 
     def open_record(self, document: str, relative: Audience) -> RelativesRecord:
         """A record with the passages that are chosen for a relative."""

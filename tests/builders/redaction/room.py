@@ -33,6 +33,7 @@ from services.redaction.domain.records import (
     ProposalState,
     Region,
     Review,
+    ReviewState,
 )
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.engine.copies.signing import signed_pdf
@@ -53,6 +54,7 @@ from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.reading import readings, rereading
 from services.redaction.handlers.reading.register import registers
 from services.redaction.handlers.reading.versions import ended_versions
+from services.redaction.handlers.rules.catching_up import catch_up
 from services.redaction.proof.report import FileReport, Finding, Report
 from services.redaction.readers.host.client import Attachment, ReadResult
 from services.redaction.web.desk import Desk
@@ -471,7 +473,10 @@ class Room:
             return reviews.current_items(uow.get(Review, document), uow)
 
     def proposals(self, document: str) -> list[Proposal]:
-        """The proposals of the present version."""
+        """The proposals of the present version, as an officer finds them who opens it."""
+        review = self.review(document)
+        if review.state is ReviewState.PROPOSED:
+            catch_up(review.case, [document], self.units, self.vault, self.clock.now())
         with self.units() as uow:
             return reviews.current_proposals(uow.get(Review, document), uow)
 

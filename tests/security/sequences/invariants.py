@@ -9,8 +9,8 @@ from services.redaction.domain.copies.approved import ApprovedCopy
 from services.redaction.domain.records import Edition, Proposal, Review
 from services.redaction.domain.withholding.withheld import Passage
 from services.redaction.earlier_data.outdated_copies import renew_file
-from services.redaction.handlers.documents.case_files import list_files
-from services.redaction.handlers.rules.reconciling import reconcile_change
+from services.redaction.handlers.documents.case_files import list_files, list_urgent
+from services.redaction.handlers.rules.reconciling import catch_up_documents
 from tests.security.sequences import papers
 from tests.security.sequences.case import Case
 
@@ -66,7 +66,9 @@ def reconcile_afresh(case: Case) -> Iterator[str]:
             renew_file(item, uow, vault)
         for record in uow.find(ApprovedCopy, case=case.id):
             uow.save(replace(record, document_stamp=""))
-        reconcile_change(case.id, None, uow, vault, case.exchange.clock.now())
+        catch_up_documents(
+            case.id, list_urgent(case.id, uow), uow, vault, case.exchange.clock.now()
+        )
         changed = before ^ list_rows()
     if changed:
         yield f"working it out afresh changes {sorted(map(str, changed))}"

@@ -107,7 +107,24 @@ class SealedWords:
     sealed: bytes
 
 
+@dataclass(frozen=True, slots=True)
+class TermIndex:
+    """The keyed hashes under which a decision can concern the marks of the document ``id``.
+
+    They hold while the document and the case's labels have this ``stamp``. ``followed`` is a hash
+    of what had been decided about them when the marks last followed. The row whose id is the case's
+    has no keys, and its ``followed`` is of all the case's decisions.
+    """
+
+    id: str
+    case: str
+    stamp: str
+    term_keys: bytes
+    followed: str
+
+
 RECORDS = (
+    Record(TermIndex, "term_index", indexed=(("case",),)),
     Record(SealedWords, "sealed_words", indexed=(("document",),), tracked_by="document"),
     Record(TermDecision, "term_decision", indexed=(("case",),), tracked_by="case"),
     Record(TermConfirmation, "term_confirmation", indexed=(("case",),), tracked_by="case"),

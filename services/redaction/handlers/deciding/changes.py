@@ -45,7 +45,6 @@ from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
 from services.redaction.domain.withholding.withheld import TO_THE_END, Passage
 from services.redaction.engine.papers.lines import DATES
-from services.redaction.handlers.deciding.finishing import finish_change
 from services.redaction.handlers.deciding.marks import columns, page_views, proposals
 from services.redaction.handlers.deciding.marks.term_decisions import Deciding, find_deciders
 from services.redaction.handlers.deciding.names import renaming
@@ -66,6 +65,7 @@ from services.redaction.handlers.rules.case_table.taken_words import add_chosen_
 from services.redaction.handlers.rules.catching_up import catch_up_passages
 from services.redaction.handlers.rules.copies.closing import Closings
 from services.redaction.handlers.rules.papers.marks import find_deadlines
+from services.redaction.handlers.rules.reconciling import reconcile_change
 from services.redaction.handlers.rules.withholding.case_secrets import name_words
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.domain.errors import Conflict, Invalid
@@ -168,8 +168,7 @@ def _commit(
         work = _Work(by, review, cast(UnitOfWork, log), start_undoing, ahead)
         changed = _OPERATIONS[op](work, change)
         _spread(work, change, log, uow)
-        also = None if work.renamed else ()
-        followed = finish_change(review.case, log, by.clock.now(), uow, by.vault, also)
+        followed = _reconcile(work, log) if op != "seen" else 0
         _refuse_kept_key_days(work, change, uow)
         renaming.ask_then_log(change, closings, work.unlogged, by.vault)
         closed = closings.list_ids()
@@ -184,6 +183,16 @@ def _commit(
     if log.list_written(Passage):  # a worker does it too, but the officer waits to see the places
         catch_up_passages(review.case, units, by.vault)
     return applied
+
+
+def _reconcile(work: _Work, log: UndoLog) -> int:
+    """Bring the case into line with a change, and return how many marks followed it."""
+    review, by = work.review, work.by
+    uow, documents = log.watch_rules(review.case), log.list_documents()
+    followed = reconcile_change(
+        review.case, documents, uow, by.vault, by.clock.now(), at_hand=review.id
+    )
+    return len({mark.id for mark in followed})
 
 
 def _refuse_kept_key_days(work: _Work, change: Change, uow: UnitOfWork) -> None:

@@ -120,7 +120,7 @@ def derive_from_documents[P, W](
     token. ``key`` names the fact, and holds all else that ``load`` and ``join`` depend on. Their
     results are shared and must not be changed.
     """
-    tokens = _load_tokens(case, uow)
+    tokens = load_tokens(case, uow)
     fact = keep_with_case(case, key, _Fact)
     known = fact.derived
     if known.tokens is not tokens and known.tokens != tokens:
@@ -137,7 +137,7 @@ def derive_from_documents[P, W](
     return cast(W, known.whole)
 
 
-def _load_tokens(case: str, uow: UnitOfWork) -> Mapping[str, str]:
+def load_tokens(case: str, uow: UnitOfWork) -> Mapping[str, str]:
     """Return the token of each document of a case, by id. While none changes, this reads one row.
 
     No token is ever used twice, so two transactions that find the same list of them find the same

@@ -1,6 +1,6 @@
 """The files of a case that are under review, and their bare text."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial
 
@@ -8,17 +8,16 @@ from services.redaction.domain.reading.reader_notes import Range
 from services.redaction.domain.reading.serialising import extract_notes, extract_text
 from services.redaction.domain.records import (
     UNDER_REVIEW,
+    Edition,
     Item,
-    Proposal,
-    ProposalState,
     Review,
-    Spot,
-    SpotState,
+    ReviewState,
 )
 from services.redaction.handlers.documents.by_document import (
     derive_from_documents,
     derive_from_some,
 )
+from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.reviews import reading_context
 from shared.domain.document_names import name_key_set
 from shared.domain.errors import Corrupt
@@ -87,12 +86,15 @@ def list_documents(case: str, uow: UnitOfWork) -> list[str]:
     return sorted(key for (key,) in uow.tally(Review, ("id",), case=case))
 
 
-def list_undecided(case: str, uow: UnitOfWork) -> set[str]:
-    """The ids of the documents with a mark or a picture that nobody has decided."""
-    marks = uow.tally(Proposal, ("document",), case=case, state=ProposalState.OPEN)
-    return {
-        key for (key,) in marks | uow.tally(Spot, ("document",), case=case, state=SpotState.OPEN)
-    }
+def list_urgent(case: str, uow: UnitOfWork, among: Collection[str] | None = None) -> set[str]:
+    """Return the documents that cannot wait to catch up: they have a copy, or were sent on."""
+    if among is None:
+        sent_on = uow.tally(Review, ("id",), case=case, state=ReviewState.SUBMITTED)
+        shared = uow.tally(Edition, ("document",), case=case, state=LIVE)
+    else:
+        sent_on = uow.tally(Review, ("id",), id=tuple(among), state=ReviewState.SUBMITTED)
+        shared = uow.tally(Edition, ("document",), document=tuple(among), state=LIVE)
+    return {document for (document,) in sent_on | shared}
 
 
 def is_source(item: Item) -> bool:

@@ -12,7 +12,7 @@ from services.redaction.domain.closed_items import ClosedItem
 from services.redaction.domain.copies.file_titles import FileTitle
 from services.redaction.domain.detection.found_names import FileFindings
 from services.redaction.domain.marks.decisions import fingerprint, is_unsure, matches_register
-from services.redaction.domain.marks.term_records import FileTerms
+from services.redaction.domain.marks.term_records import FileTerms, TermIndex
 from services.redaction.domain.marks.workbench_records import AppliedChange, PageCopy
 from services.redaction.domain.names.labels import EARLIER
 from services.redaction.domain.papers.records import Rewording
@@ -32,7 +32,7 @@ from services.redaction.domain.second_reading.records import PassageAnswer, Send
 from services.redaction.domain.spans import Category
 from services.redaction.domain.withholding.secret_records import Likeness
 from services.redaction.engine.copies.kept_values import select_hidden
-from services.redaction.handlers.documents.case_files import is_source
+from services.redaction.handlers.documents.case_files import is_source, list_documents
 from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.dry_run import DryRun
 from services.redaction.handlers.documents.labels import open_labels, with_labels
@@ -101,6 +101,7 @@ def forget_hashes(item: Item, uow: UnitOfWork, vault: Vault) -> None:
     uow.remove(FileFindings, item.id)
     uow.add(blank)
     uow.remove(ItemPrint, item.id)
+    uow.remove(TermIndex, item.document)
     forget_left_out(item, uow)
     rows: list[FileTerms | PageCopy | Likeness] = [
         *uow.find(FileTerms, item=item.id),
@@ -143,7 +144,9 @@ def on_document_deleted(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
         for edition in uow.find(Edition, document=document):
             uow.save(replace(edition, sealed_title=None, sealed_stops=None))
         if uow.count(CaseRegister, id=event.case):
-            reconcile_change(event.case, None, uow, vault, event.occurred_at)
+            reconcile_change(
+                event.case, list_documents(event.case, uow), uow, vault, event.occurred_at
+            )
             _forget_names(event.case, uow, vault)
 
 

@@ -1,4 +1,12 @@
-"""The worker's way into ``reconciling``: ``catch_up`` does whatever changes have left undone."""
+"""Does what changes have left undone, for each document when somebody needs it.
+
+A new name or decision may concern any file of its case. Searching them all each time would make a
+case cost the square of its size. So a worker attends at once only to the documents that have copies
+or were sent on. Any other *catches up* when it is opened, decided or submitted.
+
+Withheld passages are the exception. They decide who may read an original, so a worker searches
+every file for them.
+"""
 
 import threading
 from collections.abc import Callable, Collection
@@ -6,8 +14,10 @@ from datetime import datetime
 from functools import partial
 from weakref import WeakValueDictionary
 
+from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.records import (
     CaseRegister,
+    Edition,
     Item,
     Review,
 )
@@ -15,8 +25,10 @@ from services.redaction.handlers.documents.case_files import (
     SEARCHER,
     list_documents,
     list_files,
+    list_urgent,
     pass_over,
 )
+from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.register.stored_register import open_salt
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.rules.case_table.word_rules import load_word_rules
@@ -24,8 +36,8 @@ from services.redaction.handlers.rules.copies.live import (
     list_changed_documents,
 )
 from services.redaction.handlers.rules.found_names import CaseNames
-from services.redaction.handlers.rules.names.due_files import list_due_files
-from services.redaction.handlers.rules.names.namesakes import follow_namesakes
+from services.redaction.handlers.rules.names.due_files import list_due_files, list_with_names_of
+from services.redaction.handlers.rules.names.namesakes import list_unresolved
 from services.redaction.handlers.rules.passages.left_out_labels import add_new_labels
 from services.redaction.handlers.rules.reconciling import (
     catch_up_documents,
@@ -40,8 +52,9 @@ from services.redaction.handlers.rules.withholding.secret_search import (
     list_unsearched,
     search_stored_files,
 )
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.ports.retry import COMMIT_RACES, is_lost_race, retry_transaction
-from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
 
@@ -49,41 +62,100 @@ from shared.sealed.sealed_text import ignore_destroyed_key
 _searching: WeakValueDictionary[str, threading.Semaphore] = WeakValueDictionary()
 
 
+def catch_up_case(case: str, units: UnitOfWorkFactory, vault: Vault, at: datetime) -> None:
+    """Do a worker's part: catch up every document that cannot wait, and compare all copies."""
+    with ignore_destroyed_key():
+        catch_up_passages(case, units, vault)
+        with units() as uow:
+            urgent = list_urgent(case, uow)
+        catch_up(case, urgent, units, vault, at)
+        _retry(partial(_catch_up_left_out, case, units, vault))
+        _catch_up_copies(case, None, units, vault)
+
+
+def catch_up_to_send(
+    case: str, document: str, units: UnitOfWorkFactory, vault: Vault, at: datetime | None = None
+) -> None:
+    """Catch up a document that is to be sent on or approved. Raises Corrupt if it is damaged."""
+    with ignore_destroyed_key():
+        for item in catch_up(case, [document], units, vault, at):
+            with pass_over(item, document):
+                open_reading(item, vault, SEARCHER)  # Opening it says why it was not searched.
+        _retry(partial(_catch_up_left_out, case, units, vault))
+        _catch_up_copies(case, [document], units, vault)
+
+
 def catch_up(
     case: str,
+    documents: Collection[str],
     units: UnitOfWorkFactory,
     vault: Vault,
     at: datetime | None = None,
-    document: str = "",
-) -> bool:
-    """Reconcile one document, or all that are due, in short transactions.
+) -> list[Item]:
+    """Catch up those of some documents that are behind, each in a transaction of its own.
 
-    Return whether any mark changed. A damaged file is left unsearched. It raises Corrupt when its
-    own ``document`` is asked for, so that this is neither sent on nor approved.
+    Return the files that could not be searched, because they are damaged or destroyed.
     """
-    have_marks_changed = False
-    asked_for = [document] if document else None
-    stuck: set[str] = set()
+    stuck: list[Item] = []
     with ignore_destroyed_key():
-        if not document:
-            catch_up_passages(case, units, vault)
-        # Until nothing is due: another worker may have stored what it made of older names.
-        while True:
-            due = {item.document for item in _list_due(case, asked_for, units, vault)} - stuck
-            if not due:
+        with units() as uow:
+            waiting = _add_records_behind_papers(case, documents, uow)
+        # Until nothing is behind: what one document gains may concern another.
+        while waiting:
+            with units() as uow:
+                behind = {item.document for item in list_behind(case, waiting, uow, vault)}
+                in_order = _sort_by_readers(behind, uow)
+            if not behind:
                 break
-            for due_document in sorted(due):
-                reconcile = partial(_reconcile_document, case, due_document, at, units, vault)
-                have_marks_changed |= _retry(reconcile)
-            for item in _list_due(case, due, units, vault):
-                # It could not be searched. Opening it says why, and it is not tried again.
-                stuck.add(item.document)
-                with pass_over(item, document):
-                    open_reading(item, vault, SEARCHER)
-        have_marks_changed |= _retry(partial(_catch_up_namesakes, case, units, vault))
-        _retry(partial(_catch_up_left_out, case, units, vault))
-        _catch_up_copies(case, asked_for, units, vault)
-    return have_marks_changed
+            for document in in_order:
+                left = _retry(partial(_catch_up_document, case, document, at, units, vault))
+                if left:
+                    stuck += left
+                    waiting.remove(document)
+    return stuck
+
+
+def list_behind(case: str, documents: Collection[str], uow: UnitOfWork, vault: Vault) -> list[Item]:
+    """Return these documents' files that are yet to be searched or resolved. None is opened."""
+    if not documents or not uow.count(CaseRegister, id=case):
+        return []
+    words = load_word_rules(case, uow, vault)
+    salt = open_salt(case, uow, vault)
+    for_words = list_due_files(documents, CaseNames(case, uow), words, salt, uow)
+    behind = [item for _review, item in for_words]
+    behind += list_unsearched(case, list_files_of(documents, uow), uow)
+    behind += list_unresolved(case, documents, uow, vault)
+    return list(dict.fromkeys(behind))
+
+
+def _add_records_behind_papers(case: str, documents: Collection[str], uow: UnitOfWork) -> set[str]:
+    """Add the records that may hold a paper's names. If one does, the paper must not show it."""
+    papers = uow.tally(Review, ("id",), id=tuple(documents), agency=PARTNERSHIP)
+    return list_with_names_of([paper for (paper,) in papers], case, uow).union(documents)
+
+
+def _sort_by_readers(documents: Collection[str], uow: UnitOfWork) -> list[str]:
+    """Put first what relatives and the public can read, and then what anybody can."""
+    shared, with_outsiders = set(), set()
+    copies = uow.tally(Edition, ("document", "audience"), document=tuple(documents), state=LIVE)
+    for document, audience in copies:
+        shared.add(document)
+        if Audience.parse(audience).kind in {AudienceKind.FAMILY, AudienceKind.PUBLIC}:
+            with_outsiders.add(document)
+    return sorted(documents, key=lambda key: (key not in with_outsiders, key not in shared, key))
+
+
+def _catch_up_document(
+    case: str, document: str, at: datetime | None, units: UnitOfWorkFactory, vault: Vault
+) -> list[Item]:
+    """Return those of its files that are still behind although no mark changed."""
+    with units() as uow:
+        review = uow.get(Review, document)
+        # Any time will do for the marks, since copies are compared by what they hide.
+        has_changed = catch_up_documents(case, [document], uow, vault, at or review.received_at)
+        left = [] if has_changed else list_behind(case, [document], uow, vault)
+        uow.commit()
+    return left
 
 
 def _catch_up_copies(
@@ -109,46 +181,6 @@ def _catch_up_left_out(case: str, units: UnitOfWorkFactory, vault: Vault) -> Non
             announce_secrets(case, uow, own_roles=False)  # Typed text is checked again.
             compare_copies(case, list_documents(case, uow), uow, vault)
         uow.commit()
-
-
-def _catch_up_namesakes(case: str, units: UnitOfWorkFactory, vault: Vault) -> bool:
-    with units() as uow:
-        if not uow.count(CaseRegister, id=case):
-            return False
-        changed = follow_namesakes(case, uow, vault)
-        if changed:
-            compare_copies(case, list_documents(case, uow), uow, vault)
-        uow.commit()
-    return changed
-
-
-def _reconcile_document(
-    case: str, document: str, at: datetime | None, units: UnitOfWorkFactory, vault: Vault
-) -> bool:
-    with units() as uow:
-        # Any time will do for the marks, since copies are compared by what they hide.
-        at = at or uow.get(Review, document).received_at
-        changed = catch_up_documents(case, [document], uow, vault, at)
-        uow.commit()
-    return bool(changed)
-
-
-def _list_due(
-    case: str, documents: Collection[str] | None, units: UnitOfWorkFactory, vault: Vault
-) -> list[Item]:
-    """Return the files that are yet to be searched: of these documents, or of any."""
-    with units() as uow:
-        if not uow.count(CaseRegister, id=case):
-            return []
-        words = load_word_rules(case, uow, vault)
-        salt = open_salt(case, uow, vault)
-        for_words = list_due_files(documents, CaseNames(case, uow), words, salt, uow)
-        due = [item for _, item in for_words]
-        # ``catch_up_passages`` searches a whole case for passages.
-        files = list_files_of(documents or (), uow)
-        if files:
-            due += list_unsearched(case, files, uow)
-    return due
 
 
 def catch_up_passages(case: str, units: UnitOfWorkFactory, vault: Vault) -> list[Item]:

@@ -1,7 +1,7 @@
 """Brings marks and copies into line with ``CaseRules``. Every change to a case ends here.
 
-A request ends in ``reconcile_change``, or just in ``compare_copies`` if it can change no mark. What
-would take it too long is left to a worker, which starts at ``catch_up`` in ``catching_up``.
+A request ends in ``reconcile_change``, or just in ``compare_copies`` if it can change no mark. It
+searches only the document at hand, unless a copy may be at stake. ``catching_up`` does the rest.
 
 Nothing here is told what a change was. It compares what is with what should be, so it can be
 repeated or resumed at any point.
@@ -30,8 +30,7 @@ from services.redaction.domain.withholding.secret_records import Secret, Secrets
 from services.redaction.domain.withholding.withheld import concerns
 from services.redaction.handlers.documents.case_files import (
     find_files,
-    list_documents,
-    list_undecided,
+    list_urgent,
     pass_over,
 )
 from services.redaction.handlers.documents.copies.withdrawals import (
@@ -79,34 +78,43 @@ from shared.sealed.sealed_text import ignore_destroyed_key
 
 def reconcile_change(
     case: str,
-    documents: Collection[str] | None,
+    documents: Collection[str],
     uow: UnitOfWork,
     vault: Vault,
     at: datetime,
     *,
+    at_hand: str = "",
     held_to_register: Collection[str] = (),
     ahead: ReadAhead | None = None,
 ) -> list[Proposal]:
-    """Finish a change to these documents, or to all (None), in the change's own transaction.
+    """Finish a change to these documents or to the case's decisions, in its own transaction.
 
     Marks and withheld passages follow the case's decisions, copies are compared as
-    ``compare_copies`` says, and a worker is asked to do the rest. Return the marks that changed.
+    ``compare_copies`` says, and a worker is asked to do the rest. Only the document ``at_hand``
+    is searched, and those of ``documents`` that cannot wait. Return the marks that changed.
     """
-    touched, changed_marks = _follow_decisions(case, documents, at, uow, vault)
+    to_search = list_urgent(case, uow, among=documents) | ({at_hand} if at_hand else set())
+    touched, changed_marks = _follow_decisions(case, documents, to_search, at, uow, vault)
     _compare(case, touched, uow, vault, held_to_register, ahead)
     ask_worker(case, touched, uow)
     return changed_marks
 
 
 def catch_up_documents(
-    case: str, documents: Collection[str] | None, uow: UnitOfWork, vault: Vault, at: datetime
-) -> list[Proposal]:
-    """Do the same for a worker, which asks for another round only if a mark has changed."""
-    touched, changed_marks = _follow_decisions(case, documents, at, uow, vault)
+    case: str, documents: Collection[str], uow: UnitOfWork, vault: Vault, at: datetime
+) -> bool:
+    """Search these documents, resolve their names, and reconcile what comes of that.
+
+    Return whether any mark changed. Only then is a worker asked for another round.
+    """
+    touched, changed_marks = _follow_decisions(case, documents, documents, at, uow, vault)
+    has_changed = bool(changed_marks)
+    with ignore_destroyed_key():
+        has_changed |= follow_namesakes(case, documents, uow, vault)
     _compare(case, touched, uow, vault)
-    if changed_marks:
+    if has_changed:
         ask_worker(case, touched, uow)
-    return changed_marks
+    return has_changed
 
 
 def compare_copies(
@@ -133,22 +141,24 @@ def compare_copies(
 
 
 def ask_worker(case: str, documents: Collection[str], uow: UnitOfWork) -> None:
-    """Have a worker run ``catch_up`` for the whole case, if a change touched any document."""
+    """Have a worker run ``catch_up_case``, if a change touched any document."""
     if documents:
         announce_names(case, min(documents), uow)
 
 
 def _follow_decisions(
-    case: str, documents: Collection[str] | None, at: datetime, uow: UnitOfWork, vault: Vault
+    case: str,
+    documents: Collection[str],
+    to_search: Collection[str],
+    at: datetime,
+    uow: UnitOfWork,
+    vault: Vault,
 ) -> tuple[set[str], list[Proposal]]:
     """Return every document that was looked at on the way, and the marks that changed."""
-    touched = set(list_documents(case, uow) if documents is None else documents)
+    touched = {*documents, *to_search}
     changed_marks: list[Proposal] = []
     with ignore_destroyed_key():
-        changed_marks = _apply_rules(case, touched, at, uow, vault)
-        if documents is None:
-            # This weighs every name of the case, so a smaller change leaves it to a worker.
-            follow_namesakes(case, uow, vault)
+        changed_marks = _apply_rules(case, touched, set(to_search), at, uow, vault)
         note_role_changes(case, uow, vault)
     note_name_changes(case, uow)
 
@@ -220,50 +230,39 @@ def _refuse_earlier_looks(documents: Collection[str], uow: UnitOfWork) -> None:
 
 
 def _apply_rules(
-    case: str, touched: set[str], at: datetime, uow: UnitOfWork, vault: Vault
+    case: str, touched: set[str], to_search: set[str], at: datetime, uow: UnitOfWork, vault: Vault
 ) -> list[Proposal]:
     """Make marks and withheld passages follow the case's decisions. Return the changed marks.
 
-    Every other document that was searched on the way is added to ``touched``.
+    Every other document that was looked at on the way is added to ``touched``.
     """
+    own_documents = set(touched)
     changed_marks: list[Proposal] = []
     have_rules_changed = False
     pending = set(touched)
     # A search may propose marks that a decision covers, and following that may hide more words.
     while True:
-        changed_marks += follow_rules(case, pending, at, uow, vault)
+        followed, following_marks = follow_rules(case, pending, at, uow, vault)
+        touched |= followed
         words = load_word_rules(case, uow, vault)
         if _announce_if_changed(case, words.digest, uow):
-            # What the case hides has changed, so any of its files may be concerned.
+            # What the whole case hides has changed, so any of its copies may show it.
             have_rules_changed = True
-            unsettled = list_undecided(case, uow) | _list_reopened(case, uow)
-            changed_marks += follow_rules(case, unsettled - pending, at, uow, vault)
-            words = load_word_rules(case, uow, vault)
-            new_marks = _search_words(None, words, touched, uow, vault)
-        else:
-            new_marks = _search_words(pending, words, touched, uow, vault)
+            to_search |= list_urgent(case, uow)
+        new_marks = _search_words(to_search, words, uow, vault)
+        changed_marks += [*following_marks, *new_marks]
         if not new_marks:
             break
-        changed_marks += new_marks
         pending = {mark.document for mark in new_marks}
+    touched |= to_search
 
     changed_marks += settle_papers(case, touched, uow, vault)
-    touched.update(_search_passages(case, touched, uow, vault))
+    touched |= _search_passages(case, own_documents, uow, vault)
     if have_rules_changed:
         rules = CaseRules(case, join_transaction(uow), vault)
         replace_telling_labels(rules, uow, vault)
         note_telling_labels(rules, uow, vault)
     return changed_marks
-
-
-def _list_reopened(case: str, uow: UnitOfWork) -> set[str]:
-    """Return the open documents in which a change has waited while they were sent on."""
-    waiting = uow.tally(FileFindings, ("document",), case=case, waiting=True)
-    if not waiting:
-        return set()
-    documents = [document for (document,) in waiting]
-    reopened = uow.tally(Review, ("id",), id=documents, state=ReviewState.PROPOSED)
-    return {document for (document,) in reopened}
 
 
 def _announce_if_changed(case: str, words_digest: str | None, uow: UnitOfWork) -> bool:
@@ -294,21 +293,15 @@ def _digest_passages(case: str, uow: UnitOfWork) -> str:
 
 
 def _search_words(
-    documents: Collection[str] | None,
-    words: WordRules,
-    searched: set[str],
-    uow: UnitOfWork,
-    vault: Vault,
+    documents: Collection[str], words: WordRules, uow: UnitOfWork, vault: Vault
 ) -> list[Proposal]:
-    """Search the files that may hold a name or word that is new to them. Return the new marks.
-
-    Their documents are added to ``searched``: one that is sent on may get a question, not a mark.
-    """
+    """Search these documents' files that may hold a name or word new to them. Return new marks."""
+    if not documents:
+        return []
     names = CaseNames(words.case, uow)
     salt = open_salt(words.case, uow, vault)
     new_marks: list[Proposal] = []
     for review, item in list_due_files(documents, names, words, salt, uow):
-        searched.add(item.document)
         with pass_over(item):
             if not uow.count(FileFindings, id=item.id):
                 # It was damaged when its index was to be made, and may have been restored since.

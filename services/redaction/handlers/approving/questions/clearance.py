@@ -85,7 +85,7 @@ from services.redaction.handlers.documents.selections import DocumentOmissions, 
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules.case_rules import KeptMarks, load_kept_marks
 from services.redaction.handlers.rules.case_table.word_rules import load_word_rules
-from services.redaction.handlers.rules.catching_up import catch_up
+from services.redaction.handlers.rules.catching_up import catch_up_to_send
 from services.redaction.handlers.rules.found_names import list_late_names
 from services.redaction.handlers.rules.reconciling import compare_copies
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
@@ -164,7 +164,7 @@ def look(
     """
     with units() as uow:
         case = uow.get(Review, document).case
-    catch_up(case, units, vault, document=document)
+    catch_up_to_send(case, document, units, vault)
     readings = OpenedReadings(vault, actor)
     with units() as uow:
         state = _load_state(document, audiences, readings, uow, vault)

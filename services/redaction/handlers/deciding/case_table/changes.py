@@ -29,7 +29,6 @@ from services.redaction.domain.register.entries import EntryKind, Register
 from services.redaction.engine.names.misfits import select_against
 from services.redaction.handlers.deciding.case_table import word_list
 from services.redaction.handlers.deciding.changes import Change, Officer
-from services.redaction.handlers.deciding.finishing import finish_change
 from services.redaction.handlers.deciding.marks.proposals import set_state
 from services.redaction.handlers.deciding.marks.term_decisions import Deciding, is_news
 from services.redaction.handlers.deciding.names import renaming
@@ -50,6 +49,7 @@ from services.redaction.handlers.rules.case_table.confirmations import confirm_r
 from services.redaction.handlers.rules.case_table.following import find_marks, list_open_papers
 from services.redaction.handlers.rules.copies.closing import Closings
 from services.redaction.handlers.rules.names.answers import is_one_question
+from services.redaction.handlers.rules.reconciling import reconcile_change
 from services.redaction.handlers.rules.role_changes import ROLE, get_entry_role
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -168,16 +168,16 @@ def _commit(
         work = _Work(by, register, loaded, deciding, start_undoing, ahead)
         _OPERATIONS[op](work, change)
         _take_out_dates(loaded, work.deciding, uow)
-        row_ids = _list_row_ids(change)
-        documents = None if work.renamed else _list_documents(loaded, row_ids)
-        changed = finish_change(case, log, now, uow, by.vault, documents)
+        written = log.list_documents()
+        followed = reconcile_change(case, written, log.watch_rules(case), by.vault, now)
+        changed = len({mark.id for mark in followed})
         renaming.ask_then_log(change, closings, work.unlogged, by.vault)
         closed = closings.list_ids()
         notes = work.undoing.finish(closed) if work.undoing else []
         rows = (*log.entries(), *work.renamed, *notes)
         uow.add(applied := AppliedChange(key, "", case, by.person, now, changed, (), rows, closed))
         kind = "row-decided" if op in OFFICERS else "row-confirmed"
-        for row_id in row_ids if op != "undo" else [""]:
+        for row_id in _list_row_ids(change) if op != "undo" else [""]:
             facts: dict[str, str | int] = {"by": by.person, "op": op, "row": row_id}
             by.vault.log(LogEntry(f"row.{derive_id(key, facts)}", kind, case, facts))
         uow.commit()
@@ -194,12 +194,6 @@ def _list_row_ids(change: Change) -> list[str]:
     if change["op"] == "agree-take-outs":
         return list(_parse_rows(change))
     return [change.get("row", "")]
-
-
-def _list_documents(case: CaseTerms, row_ids: Collection[str]) -> set[str]:
-    """Return the ids of the documents in which these rows have marks."""
-    terms = [term for row in case.rows if row.id in row_ids for term in row.terms]
-    return {case.files[marks.key.item][0].id for term in terms for marks in term.marks}
 
 
 def _take_out_dates(case: CaseTerms, deciding: Deciding, uow: UnitOfWork) -> None:

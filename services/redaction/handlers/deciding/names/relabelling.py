@@ -161,7 +161,7 @@ def relabel(
         loaded = load_terms(case, uow, vault, document=change.of.documents)
         terms = {term for one in undecided if (term := loaded.terms.find(one))}
         Deciding(new_id("change"), person, clock.now(), uow).record(loaded, terms, take_out=False)
-    reconcile_change(case, None, uow, vault, clock.now())
+    reconcile_change(case, change.of.documents, uow, vault, clock.now())
     if shown_copies is not None:
         closings.refuse_any(shown_copies)
     outdated = uow.find(Edition, id=closings.list_ids(), order_by="approved_at")

@@ -1,4 +1,4 @@
-"""Makes the marks of some documents follow the case's decisions, and stores the words taken out.
+"""Makes marks follow the case's decisions, and stores the words taken out.
 
 A mark that a person decided is never changed by following, so it can be an exception to its row.
 All other marks are worked out from today's decisions, so undoing a decision needs nothing more.
@@ -23,7 +23,7 @@ from services.redaction.domain.case_table.terms import MarkKey, Marks, Owner, Te
 from services.redaction.domain.detection.found_names import FileFindings
 from services.redaction.domain.marks.decisions import CERTAIN, is_unasked
 from services.redaction.domain.marks.pictures import PICTURE, SPOT_STATES, make_mark
-from services.redaction.domain.marks.term_records import FOR_CASE, SealedWords, TermDecision
+from services.redaction.domain.marks.term_records import FOR_CASE, TermDecision
 from services.redaction.domain.names.uncertain_labels import is_uncertain
 from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.records import (
@@ -43,6 +43,7 @@ from services.redaction.handlers.documents.register.stored_register import open_
 from services.redaction.handlers.documents.spots import set_spot
 from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.rules.case_table.taken_words import store_hidden_words
+from services.redaction.handlers.rules.case_table.term_index import list_unfollowed, note_followed
 from services.redaction.handlers.rules.case_table.word_rules import WordRules, load_word_rules
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
@@ -64,20 +65,35 @@ class _Plan(NamedTuple):
 
 def follow_rules(
     case: str, documents: Collection[str], at: datetime, uow: UnitOfWork, vault: Vault
-) -> list[Proposal]:
-    """Set the state of each mark that no person decided, and return the marks that changed.
+) -> tuple[set[str], list[Proposal]]:
+    """Set the state of each mark that no person decided, wherever it may be out of date.
+
+    That is in these documents, and in those with a term or row about which anything was decided
+    since they last followed. Return all those documents, and the marks that changed.
 
     In a document that was sent on, nothing is reopened or shown again, and what may no longer be
     kept is taken out. Its file is noted as ``waiting`` until the document is opened again.
     """
-    loaded = load_terms(case, uow, vault, document=documents)
-    if not loaded.terms.list_all() and not uow.count(SealedWords, document=tuple(documents)):
-        return []
-
+    followed: set[str] = set()
+    changed: list[Proposal] = []
     rules = load_word_rules(case, uow, vault)
-    if _update_stored_words(loaded, rules, uow, vault):
-        rules = load_word_rules(case, uow, vault)
+    due = list_unfollowed(rules, uow, vault).union(documents)
+    while due:
+        loaded = load_terms(case, uow, vault, document=due)
+        has_new_words = _update_stored_words(loaded, rules, uow, vault)
+        if has_new_words:
+            rules = load_word_rules(case, uow, vault)
+        changed += _set_states(loaded, rules, at, uow)
+        note_followed(due, loaded, rules, uow, vault)
+        followed |= due
+        # The words that were just stored may take a row out, which other documents have too.
+        due = list_unfollowed(rules, uow, vault) - due if has_new_words else set()
+    return followed, changed
 
+
+def _set_states(
+    loaded: CaseTerms, rules: WordRules, at: datetime, uow: UnitOfWork
+) -> list[Proposal]:
     plan = _plan_following(loaded, rules, uow)
     if plan.waiting_files:
         for findings in uow.find(FileFindings, id=sorted(plan.waiting_files), waiting=False):

@@ -161,10 +161,10 @@ class WordRules:
             return None
         if key.detector == BY_EVERYDAY or key.category == PICTURE:
             return None
-        taken = self._binding_by_value.get(key.fingerprint)
+        taken = self.binding_by_value.get(key.fingerprint)
         if taken is None:
             first_spelling = next(iter(term.written))
-            taken = self._binding_by_value.get(fold_letters(first_spelling))
+            taken = self.binding_by_value.get(fold_letters(first_spelling))
         if taken is None:
             return None
         # A doubtful "Hope" may be the everyday word, unless the search itself read it as the name.
@@ -172,7 +172,7 @@ class WordRules:
         return None if may_be_everyday else taken
 
     @cached_property
-    def _binding_by_value(self) -> dict[str, Taken]:
+    def binding_by_value(self) -> dict[str, Taken]:
         """The binding words that are not in doubt, by their fingerprint and by their letters."""
         found = {}
         for taken in self.binding:

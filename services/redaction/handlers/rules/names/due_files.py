@@ -21,12 +21,16 @@ from services.redaction.domain.marks.term_records import FOR_CASE
 from services.redaction.domain.records import Item, Proposal, ProposalState, Review, ReviewState
 from services.redaction.domain.spans import BY_HAND, SPREAD
 from services.redaction.engine.case_table.taken_words import Taken, TakenWords
-from services.redaction.handlers.documents.by_document import derive_from_documents, keep_with_case
+from services.redaction.handlers.documents.by_document import (
+    derive_from_some,
+    keep_with_case,
+)
 from services.redaction.handlers.documents.case_files import find_kept_files, is_source
 from services.redaction.handlers.rules.case_table.word_rules import WordRules
 from services.redaction.handlers.rules.found_names import CaseNames
 from shared.ports.unit_of_work import UnitOfWork
 
+_FEW_FILES = 4  # It costs less to check so many than to work out what has changed in the case.
 _ADDED_LATER = (BY_HAND, *SPREAD)
 """The detectors of marks that are added after a file's index was made."""
 
@@ -77,19 +81,23 @@ def hash_search(taken: Sequence[Taken], own: Iterable[str], salt: bytes) -> str:
 
 
 def list_due_files(
-    documents: Collection[str] | None,
-    names: CaseNames,
-    rules: WordRules,
-    salt: bytes,
-    uow: UnitOfWork,
+    documents: Collection[str], names: CaseNames, rules: WordRules, salt: bytes, uow: UnitOfWork
 ) -> list[tuple[Review, Item]]:
-    """Return the files that are due, of some documents or, for None, of the whole case."""
-    if documents is None:
-        due = _list_due_in_case(names, rules, salt, uow)
-    else:
-        files = _join_files(_load_files(rules.case, uow, sorted(documents)))
-        due = [file for file in files if _is_due(file, names, rules, salt)]
-    return [(file.review, file.item) for file in due]
+    """Return the files of these documents that are due."""
+    load = partial(_load_files, rules.case, uow)
+    files = _join_files(derive_from_some(rules.case, documents, uow, "searched", load))
+    return [(file.review, file.item) for file in _select_due(files, names, rules, salt)]
+
+
+def list_with_names_of(papers: Collection[str], case: str, uow: UnitOfWork) -> set[str]:
+    """Return the documents that may hold, without a mark, a name that one of some papers gives."""
+    keys = set()
+    for (names,) in uow.tally(FileFindings, ("names",), document=tuple(papers)):
+        keys.update(unpack_numbers(names)[::2])
+    if not keys:
+        return set()
+    unmarked = uow.tally(FileFindings, ("document", "words"), case=case)
+    return {document for document, words in unmarked if not keys.isdisjoint(unpack_numbers(words))}
 
 
 def _is_due(file: _File, names: CaseNames, rules: WordRules, salt: bytes) -> bool:
@@ -109,12 +117,12 @@ def _is_due(file: _File, names: CaseNames, rules: WordRules, salt: bytes) -> boo
     return hash_search(words_to_seek, file.own_marks, salt) != findings.taken
 
 
-def _list_due_in_case(
-    names: CaseNames, rules: WordRules, salt: bytes, uow: UnitOfWork
+def _select_due(
+    files: Sequence[_File], names: CaseNames, rules: WordRules, salt: bytes
 ) -> list[_File]:
-    """Return the case's due files. Only those affected by a change since the last check can be."""
-    load = partial(_load_files, rules.case, uow)
-    files = derive_from_documents(rules.case, uow, "searched", load, _join_files)
+    """Return the due files. Only those affected by a change since the last check can be."""
+    if len(files) <= _FEW_FILES:
+        return [file for file in files if _is_due(file, names, rules, salt)]
     # It is a list of one, so that it can be replaced.
     last_check = keep_with_case(
         rules.case, ("last-check", salt), lambda: [_Check({}, frozenset(), {})]

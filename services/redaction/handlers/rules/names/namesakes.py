@@ -147,11 +147,37 @@ def _list_people(file: NotedFile) -> Iterator[Person]:
             yield Person(entry, form, tuple(map(tuple, names)), tuple(cues), post)
 
 
-def follow_namesakes(case: str, uow: UnitOfWork, vault: Vault) -> bool:
-    """Resolve the names again in each file whose namesakes have changed since it was resolved.
+def follow_namesakes(case: str, documents: Collection[str], uow: UnitOfWork, vault: Vault) -> bool:
+    """Resolve the names again in these documents' files whose namesakes have changed since.
 
     Returns whether any mark changed. No other file is opened.
     """
+
+    @cache
+    def load_register() -> Register:
+        return open_register(uow.get(CaseRegister, case), vault, SEARCHER).register
+
+    has_changed = False
+    for summary, digest, has_other_namesakes in _list_due(case, documents, uow, vault):
+        with pass_over(summary.file.item):
+            is_due = has_other_namesakes or _may_have_namesake(summary, load_register())
+            if is_due and _resolve_again(summary.file.item, load_register(), uow, vault):
+                has_changed = True
+            uow.save(replace(uow.get(FileFindings, summary.file.item.id), namesakes=digest))
+    return has_changed
+
+
+def list_unresolved(
+    case: str, documents: Collection[str], uow: UnitOfWork, vault: Vault
+) -> list[Item]:
+    """Return the files of these documents that ``follow_namesakes`` has yet to look at."""
+    return [summary.file.item for summary, _, _ in _list_due(case, documents, uow, vault)]
+
+
+def _list_due(
+    case: str, documents: Collection[str], uow: UnitOfWork, vault: Vault
+) -> list[tuple[_Summary, str | None, bool]]:
+    """Return each due file, the hash to store for it, and whether its namesakes have changed."""
     files = load_files(case, None, uow, vault)
     salt = open_salt(case, uow, vault)
     summaries = _summarise_files(case, salt, files)
@@ -162,25 +188,16 @@ def follow_namesakes(case: str, uow: UnitOfWork, vault: Vault) -> bool:
     if namesakes.people != people:
         namesakes = latest[0] = _Namesakes(people, salt)
 
-    @cache
-    def load_register() -> Register:
-        return open_register(uow.get(CaseRegister, case), vault, SEARCHER).register
-
-    has_changed = False
+    due = []
     for item_id, stored_digest in _load_stored_digests(case, uow):
         summary = summaries.get(item_id)
-        if summary is None:
+        if summary is None or summary.file.item.document not in documents:
             continue
         digest = namesakes.hash_for(summary)
         to_store = _LONG_MATCHES_SEEN + (digest or "")[1:] if summary.long_matches else digest
-        if to_store == stored_digest:
-            continue
-        with pass_over(summary.file.item):
-            is_due = digest != stored_digest or _may_have_namesake(summary, load_register())
-            if is_due and _resolve_again(summary.file.item, load_register(), uow, vault):
-                has_changed = True
-            uow.save(replace(uow.get(FileFindings, item_id), namesakes=to_store))
-    return has_changed
+        if to_store != stored_digest:
+            due.append((summary, to_store, digest != stored_digest))
+    return due
 
 
 def _may_have_namesake(summary: _Summary, register: Register) -> bool:
