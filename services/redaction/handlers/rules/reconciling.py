@@ -108,9 +108,14 @@ def catch_up_documents(
     Return whether any mark changed. Only then is a worker asked for another round.
     """
     touched, changed_marks = _follow_decisions(case, documents, documents, at, uow, vault)
-    has_changed = bool(changed_marks)
+    has_other_names = False
     with ignore_destroyed_key():
-        has_changed |= follow_namesakes(case, documents, uow, vault)
+        has_other_names = follow_namesakes(case, documents, uow, vault)
+    if has_other_names:
+        # A name that now means somebody else follows the decisions about that person.
+        followed, _marks = _follow_decisions(case, documents, documents, at, uow, vault)
+        touched |= followed
+    has_changed = has_other_names or bool(changed_marks)
     _compare(case, touched, uow, vault)
     if has_changed:
         ask_worker(case, touched, uow)
