@@ -19,6 +19,7 @@ from services.redaction.earlier_data import (
     passages,
     registers,
     relatives_copies,
+    resolved_names,
     unasked_copies,
     wrong_files,
 )
@@ -112,6 +113,9 @@ def _convert_case(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
 
     # 5. What releases up to 0.6.0 printed, and no decision or search would find.
     commit(relatives_copies.close_copies_with_comments)
+
+    # 6. Names that were resolved stay so until somebody new is named.
+    commit(resolved_names.adopt_resolved_files)
 
     commit(_finish)
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 
 from services.redaction.domain.copies.approved import ApprovedCopy
+from services.redaction.domain.detection.found_names import FileFindings
 from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.withholding.secret_records import SecretSearch
@@ -32,6 +33,12 @@ CONVERT = "redaction.convert-cases"
 def mark_as_older(case, uow, **columns):
     """Store a case as one that waits to be converted, with these columns as they were then."""
     uow.save(replace(uow.get(CaseRegister, case), release=None, **columns))
+
+
+def forget_namesakes(case, uow):
+    """Store no hash, as releases up to 0.7.0 did for a file whose short names no stranger bore."""
+    for findings in uow.find(FileFindings, case=case):
+        uow.save(replace(findings, namesakes=None))
 
 
 def convert(room):

@@ -4,7 +4,7 @@ import re
 
 from services.redaction.detectors import base
 from services.redaction.detectors.registered.name_fit import Person
-from services.redaction.handlers.rules.names import namesakes
+from tests.builders.redaction.older_cases import convert, forget_namesakes, mark_as_older
 from tests.security.sequences.notes import case, exchange
 
 __all__ = ["case", "exchange"]
@@ -139,18 +139,17 @@ def test_a_middle_name_that_is_the_fathers_settles_his_first_name_too(case):
 
 def test_a_stored_namesake_with_the_fathers_label_becomes_a_question(case, monkeypatch):
     """Only the copy that shows him as the father's own closes before the officer has answered."""
-    summarise = namesakes._summarise
     with monkeypatch.context() as earlier:
         earlier.setattr(Person, "may_be_namesake", lambda *_: False)
-        earlier.setattr(
-            namesakes, "_summarise", lambda file: summarise(file)._replace(long_matches=set())
-        )
         case.upload("note", "Owen John Doyle has a conviction.")
         case.share("note", "father")
         case.approve("note", "reviewer")
         assert "Owen John Doyle" in case.read("note", "father")
-    # A new release starts with nothing in memory.
-    monkeypatch.setattr(namesakes, "keep_with_case", lambda _case, _key, make: make())
+    with case.exchange.units() as uow:
+        forget_namesakes(case.id, uow)
+        mark_as_older(case.id, uow)
+        uow.commit()
+    convert(case.exchange)
     case.upload("other", "Carys Pugh came.")
 
     assert _list_labels(case, "note") == [("Father or Person 1?", "open")]

@@ -3,6 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Sequence
 from datetime import date
+from functools import lru_cache
 
 from rapidfuzz.distance import OSA
 
@@ -16,6 +17,7 @@ from services.redaction.domain.register.entries import Entry, EntryKind
 from services.redaction.domain.spans import Category
 
 _SHORTEST_NEAR = 3  # letters
+_Names = tuple[tuple[str, ...], ...]
 ALSO_KNOWN = "also known as"
 """The cue of a description that says only that a main name and another are one person's."""
 
@@ -67,36 +69,62 @@ def list_keys(words: tuple[str, ...]) -> set[str]:
     return {*words, *list_pieces(words), " ".join(words), "".join(words)}
 
 
-def select_connected(strangers: Sequence[Person], names: Iterable[tuple[str, ...]]) -> list[Person]:
-    """Return, in their order, the strangers who can make a difference to what some names mean.
+class Strangers:
+    """Descriptions of unregistered people, found by the words of their names."""
 
-    They are those who have a word of one of the names and, because ``Everybody`` may take two
-    descriptions for one person, those who share a word with somebody who is selected. For "Helen"
-    that is Helen Ashford, and so also Roger Ashford, but not Keith Langley.
-    """
-    by_word = defaultdict(list)
-    by_key = defaultdict(list)
-    for stranger in strangers:
-        for word in stranger.list_words():
-            by_word[word].append(stranger)
-        for key in _list_own_keys(stranger):
-            by_key[key].append(stranger)
+    def __init__(self, strangers: Iterable[Person]) -> None:
+        self._by_word: dict[str, list[Person]] = defaultdict(list)
+        self._by_key: dict[str, list[Person]] = defaultdict(list)
+        for stranger in strangers:
+            for word in stranger.list_words():
+                self._by_word[word].append(stranger)
+            for key in _list_own_keys(stranger):
+                self._by_key[key].append(stranger)
 
-    waiting: list[Person] = []
-    for name in names:
-        for key in list_keys(name):
-            waiting += by_word.pop(key, ())
-    selected = set()
-    while waiting:
-        stranger = waiting.pop()
-        if stranger in selected:
-            continue
-        selected.add(stranger)
+    def select_connected(self, names: Iterable[tuple[str, ...]]) -> set[Person]:
+        """Return those who can make a difference to what some names mean.
+
+        They are those whom a name fits, and every description that ``Everybody`` may take for the
+        same person as one of them. For "Jane" that is Helen Jane Ashford, and so also Helen
+        Ashford, but not Roger Ashford.
+        """
+        selected = set()
+        for name in set(names):
+            for key in list_keys(name):
+                for stranger in self._by_word.get(key, ()):
+                    # Another name may be a registered person's, whom the matcher finds more freely.
+                    if ALSO_KNOWN in stranger.cues or _fits(name, stranger.names):
+                        selected.add(stranger)
+
+        waiting = list(selected)
+        while waiting:
+            stranger = waiting.pop()
+            for other in self._list_sharing_a_word(stranger) - selected:
+                if _may_be_one(stranger.names, other.names):
+                    selected.add(other)
+                    waiting.append(other)
+        return selected
+
+    def _list_sharing_a_word(self, stranger: Person) -> set[Person]:
+        sharing: set[Person] = set()
         for key in _list_own_keys(stranger):
-            waiting += by_word.pop(key, ())
+            sharing.update(self._by_word.get(key, ()))
         for word in stranger.list_words():
-            waiting += by_key.pop(word, ())
-    return [stranger for stranger in strangers if stranger in selected]
+            sharing.update(self._by_key.get(word, ()))
+        return sharing
+
+
+@lru_cache(1 << 15)
+def _fits(name: tuple[str, ...], names: _Names) -> bool:
+    """Return whether a name may be that of somebody with these names."""
+    return bool(Person("", "", names, (), "").judge_name(name, ""))
+
+
+@lru_cache(1 << 15)
+def _may_be_one(names: _Names, others: _Names) -> bool:
+    """Return whether any name of either description fits the other."""
+    fits_others = any(_fits(name, others) for name in names)
+    return fits_others or any(_fits(name, names) for name in others)
 
 
 def _list_own_keys(stranger: Person) -> set[str]:

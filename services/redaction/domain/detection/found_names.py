@@ -44,7 +44,7 @@ class FileFindings:
     word_index: bytes = b""
     taken: str = ""
     namesakes: str | None = None
-    """A keyed hash of the people who shared a name with somebody in it, when it was resolved."""
+    """A keyed hash of what the resolver was given when it last resolved the names in the file."""
 
     def list_mentions(self) -> list[tuple[int, int, int]]:
         """The key and the range of each mention."""

@@ -208,6 +208,16 @@ def in_use(labeller: Labeller, label: str) -> str:
     return labeller.assigned.get(f">|{label}", label)
 
 
+def list_chosen_labels(labeller: Labeller) -> list[tuple[str, str]]:
+    """Return the key and label of each form that an officer relabelled, joined or parted."""
+    successors = {label for key, label in labeller.assigned.items() if key.startswith(">|")}
+    return [
+        (key.partition("|")[2], label)
+        for key, label in labeller.assigned.items()
+        if key.startswith("=") or (label in successors and key.startswith(("@|", "?|")))
+    ]
+
+
 def part(labeller: Labeller, label: str, forms: Iterable[str], base: str) -> str:
     """Give the forms with these keys, where they have ``label``, a new one; answers that."""
     new = labeller.unused(base)

@@ -17,9 +17,9 @@ from services.redaction.detectors.entities.runs import NAME as BY_RULES
 from services.redaction.detectors.ner.words import is_given_name
 from services.redaction.detectors.people.everybody import (
     Everybody,
+    Strangers,
     describe_stranger,
     list_strangers,
-    select_connected,
 )
 from services.redaction.detectors.people.mentions import Mention, read_mentions
 from services.redaction.detectors.people.resolver import Candidates, resolve_mentions
@@ -77,7 +77,9 @@ def identify_names(
         mentions = read_mentions(text, kept, labeller)
     own = [one for one, _ in list_strangers(mentions)]
     # Comparing all the people of a large case with one another would cost more than the rest.
-    strangers = select_connected([*own, *others], [mention.words for mention in mentions])
+    described = [*own, *others]
+    connected = Strangers(described).select_connected(mention.words for mention in mentions)
+    strangers = [person for person in described if person in connected]
     forms = (NameForm.from_key(one.form) for one in (strangers if labeller.earlier_names else ()))
     earlier = {form.key for form in forms if labeller.has_earlier_name(form.words)}
     everybody = Everybody(register.entries, strangers, apart=earlier)

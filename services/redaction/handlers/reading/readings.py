@@ -86,7 +86,8 @@ from services.redaction.handlers.reading.versions.version_before import (
 )
 from services.redaction.handlers.rules.case_table.case_terms import store_words
 from services.redaction.handlers.rules.case_table.following import end_outdated_keeps
-from services.redaction.handlers.rules.names.namesakes import identify_proposals, note_longer_names
+from services.redaction.handlers.rules.names.namesakes import note_new_document
+from services.redaction.handlers.rules.names.resolving import identify_proposals
 from services.redaction.handlers.rules.names.search import search_new_files
 from services.redaction.handlers.rules.reconciling import compare_copies, reconcile_change
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
@@ -510,5 +511,5 @@ def _join_case(document: _ReadDocument, now: datetime, uow: UnitOfWork, vault: V
     for file in document.files:
         if file.reading and file.item.state == "read":
             store_words(file.item, file.reading.text, uow, vault)
-    note_longer_names(review, uow, vault)
+    note_new_document(review, uow, vault)
     end_outdated_keeps(review, now, uow, vault)

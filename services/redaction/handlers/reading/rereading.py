@@ -65,7 +65,7 @@ from services.redaction.handlers.reading.detection.verifier_readings import (
 from services.redaction.handlers.reading.file_tree import READER, ReadItem
 from services.redaction.handlers.reading.papers.answers import choose_detection, prepare_marks
 from services.redaction.handlers.rules.case_table.taken_words import open_index_key
-from services.redaction.handlers.rules.names.namesakes import identify_proposals
+from services.redaction.handlers.rules.names.resolving import identify_proposals
 from services.redaction.handlers.rules.names.search import describe_findings, renew_findings
 from services.redaction.handlers.rules.reconciling import catch_up_documents, reconcile_change
 from services.redaction.ner.processes import FAILED as MODEL_FAILED
@@ -147,7 +147,7 @@ def read_again(
             marks = prepare_marks(found.proposals, found.texts, publisher, uow)
             found = replace(found, proposals=marks)
             _propose_again(review, changed, found, version, uow, vault, only_adds=only_adds)
-            renew_findings(found.findings, uow)
+            renew_findings(found.findings, uow, has_new_register=not only_adds)
             twins = uow.tally(PageCopy, ("source_document",), document=review.id)
             documents = {review.id}.union(*twins)
             # The whole case is caught up once, after the last document.

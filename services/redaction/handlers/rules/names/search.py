@@ -253,8 +253,13 @@ def describe_findings(
     )
 
 
-def renew_findings(rows: Sequence[FileFindings], uow: UnitOfWork) -> None:
-    """Store the findings of files that were detected anew, with what their last search found."""
+def renew_findings(
+    rows: Sequence[FileFindings], uow: UnitOfWork, *, has_new_register: bool
+) -> None:
+    """Store the findings of files that were detected anew, with what their last search found.
+
+    With a new register, their names are to be resolved again.
+    """
     item_ids = tuple(findings.id for findings in rows)
     stored = {findings.id: findings for findings in uow.find(FileFindings, id=item_ids)}
     for findings in rows:
@@ -268,6 +273,7 @@ def renew_findings(rows: Sequence[FileFindings], uow: UnitOfWork) -> None:
             mentions=earlier.mentions,
             waiting=earlier.waiting,
             taken=_OUTDATED if earlier.taken else "",
+            namesakes=None if has_new_register else earlier.namesakes,
         )
         uow.save(renewed)
 

@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.redaction.detectors.people.everybody import Everybody, select_connected
+from services.redaction.detectors.people.everybody import Everybody, Strangers
 from services.redaction.detectors.registered.name_fit import Person
 
 FIRST_NAMES = st.sampled_from(["helen", "h", "roger", "robert", "rob", "keith", "mary-ann", "ann"])
@@ -24,17 +24,24 @@ STRANGERS = st.builds(
 )
 
 
-@given(st.lists(STRANGERS, max_size=6), NAMES)
-def test_the_selected_people_give_a_name_the_same_bearers_as_all_do(strangers, name):
-    """Also where initials, nicknames or double names make one person of several descriptions."""
-    selected = select_connected(strangers, [name])
+def list_fitting(strangers: list[Person], name: tuple[str, ...]) -> list[Person]:
+    """Return whom the resolver would consider for a name."""
     bearers = Everybody((), strangers).list_bearers(name)
-    assert Everybody((), selected).list_bearers(name) == bearers
+    return [person for person in bearers if person.judge_name(name, "")]
 
 
-def test_somebody_who_shares_no_word_with_a_bearer_is_left_out():
-    """Roger Ashford is connected with "Helen" by her surname."""
+@given(st.lists(STRANGERS, max_size=6), NAMES)
+def test_a_name_fits_the_same_people_among_the_selected_as_among_all(strangers, name):
+    """Also where initials, nicknames or double names make one person of several descriptions."""
+    connected = Strangers(strangers).select_connected([name])
+    selected = [stranger for stranger in strangers if stranger in connected]
+    assert list_fitting(selected, name) == list_fitting(strangers, name)
+
+
+def test_somebody_who_only_shares_a_surname_with_a_bearer_is_left_out():
+    """Helen Ashford is connected with "Jane", because she may be Helen Jane Ashford."""
+    helen_jane = make_stranger(("helen", "jane", "ashford"))
     helen = make_stranger(("helen", "ashford"))
-    keith = make_stranger(("keith", "langley"))
     roger = make_stranger(("roger", "ashford"))
-    assert select_connected([roger, keith, helen], [("helen",)]) == [roger, helen]
+    connected = Strangers([roger, helen, helen_jane]).select_connected([("jane",)])
+    assert connected == {helen, helen_jane}

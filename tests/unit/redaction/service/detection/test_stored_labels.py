@@ -8,6 +8,7 @@ from services.redaction.detectors.base import detect
 from services.redaction.detectors.people import mentions
 from services.redaction.domain.records import EditionState, ProposalState
 from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.handlers.documents.case_files import list_documents
 from services.redaction.handlers.reading import readings, rereading
 from services.redaction.handlers.reading.register import registers
 from services.redaction.handlers.rules.names import namesakes
@@ -143,7 +144,7 @@ LEAKING = {
 def settle(room: Room) -> None:
     """Do the workers' part, in which names are resolved again too."""
     room.work()
-    room.do(namesakes.follow_namesakes, CASE, vault=room.vault)
+    room.do(namesakes.follow_namesakes, CASE, room.do(list_documents, CASE), vault=room.vault)
 
 
 def approve_as_before(room: Room, monkeypatch, text, *marks, entries=ENTRIES) -> None:
@@ -164,8 +165,6 @@ def approve_as_before(room: Room, monkeypatch, text, *marks, entries=ENTRIES) ->
         settle(room)
         room.through("doc-1")
     assert room.editions("doc-1", EditionState.PROVED)
-    # A new release starts with nothing in memory.
-    monkeypatch.setattr(namesakes, "keep_with_case", lambda _case, _key, make: make())
     room.consumers["register.changed"] = partial(
         registers.on_register_changed,
         documents=partial(rereading.read_again, detect=detect, **stores),
