@@ -28,7 +28,7 @@ from tests.builders.redaction.room import CASE
 
 pytestmark = [pytest.mark.slow, pytest.mark.rules_alone]
 
-SEEDS = (0, 1, 2, 3, 4, 5, 6, 7, 13, 14, 18, 21, 41, 43)
+SEEDS = (0, 1, 2, 3, 4, 5, 6, 7, 13, 14, 18, 21, 41, 43, 68)
 """The first eight, and those that have failed."""
 STEPS = 30
 

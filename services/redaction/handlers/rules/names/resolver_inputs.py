@@ -190,7 +190,7 @@ def _load_by_document(
 
 def _describe_names(file: NotedFile, noted: FileWords, stored_hash: str | None) -> _FileNames:
     counts: Counter[tuple[object, ...]] = Counter()
-    names = set()
+    names: set[_Name] = set()
     full_names = set()
     has_whole_labels = has_open_doubts = False
     for marks in file.marks:

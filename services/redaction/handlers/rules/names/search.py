@@ -267,12 +267,14 @@ def renew_findings(
         if earlier is None:
             uow.add(findings)
             continue
+        # A new register drops an undecided name that a search found and the resolver relabelled.
+        must_search = earlier.taken or (has_new_register and earlier.sought)
         renewed = replace(
             findings,
             sought=earlier.sought,
             mentions=earlier.mentions,
             waiting=earlier.waiting,
-            taken=_OUTDATED if earlier.taken else "",
+            taken=_OUTDATED if must_search else "",
             namesakes=None if has_new_register else earlier.namesakes,
         )
         uow.save(renewed)
