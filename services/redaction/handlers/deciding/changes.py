@@ -62,7 +62,7 @@ from services.redaction.handlers.reading.detection import ambiguous_names
 from services.redaction.handlers.reading.open_files import OpenFile
 from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.rules.case_table.taken_words import add_chosen_words
-from services.redaction.handlers.rules.catching_up import catch_up_passages
+from services.redaction.handlers.rules.catching_up import catch_up_passages, catch_up_secret_words
 from services.redaction.handlers.rules.copies.closing import Closings
 from services.redaction.handlers.rules.papers.marks import find_deadlines
 from services.redaction.handlers.rules.reconciling import reconcile_change
@@ -180,8 +180,11 @@ def _commit(
         )  # fmt: skip
         uow.add(applied)
         uow.commit()
-    if log.list_written(Passage):  # a worker does it too, but the officer waits to see the places
+    # The officer waits to see the places of a new secret.
+    if log.list_written(Passage):
         catch_up_passages(review.case, units, by.vault)
+    if any(after and after.from_all for _before, after in log.list_written(TermDecision)):
+        catch_up_secret_words(review.case, units, by.vault, by.clock.now())
     return applied
 
 

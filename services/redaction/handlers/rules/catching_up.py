@@ -4,8 +4,8 @@ A new name or decision may concern any file of its case. Searching them all each
 case cost the square of its size. So a worker attends at once only to the documents that have copies
 or were sent on. Any other *catches up* when it is opened, decided or submitted.
 
-Withheld passages are the exception. They decide who may read an original, so a worker searches
-every file for them.
+Secrets are the exception, and are sought in every file. A withheld passage decides who may read an
+original, and whoever makes a secret is told all its places.
 """
 
 import threading
@@ -36,13 +36,17 @@ from services.redaction.handlers.rules.copies.live import (
     list_changed_documents,
 )
 from services.redaction.handlers.rules.found_names import CaseNames
-from services.redaction.handlers.rules.names.due_files import list_due_files, list_with_names_of
+from services.redaction.handlers.rules.names.due_files import (
+    list_due_files,
+    list_unindexed,
+    list_with_names_of,
+    list_with_secret_words,
+)
 from services.redaction.handlers.rules.names.namesakes import list_unresolved
 from services.redaction.handlers.rules.passages.left_out_labels import add_new_labels
 from services.redaction.handlers.rules.reconciling import (
     catch_up_documents,
     compare_copies,
-    list_files_of,
 )
 from services.redaction.handlers.rules.withholding.case_secrets import store_wordings
 from services.redaction.handlers.rules.withholding.secret_origins import (
@@ -67,7 +71,8 @@ def catch_up_case(case: str, units: UnitOfWorkFactory, vault: Vault, at: datetim
     with ignore_destroyed_key():
         catch_up_passages(case, units, vault)
         with units() as uow:
-            urgent = list_urgent(case, uow)
+            # A file without findings gives its names to no other, so it cannot wait either.
+            urgent = list_urgent(case, uow) | list_unindexed(case, uow)
         catch_up(case, urgent, units, vault, at)
         _retry(partial(_catch_up_left_out, case, units, vault))
         _catch_up_copies(case, None, units, vault)
@@ -123,7 +128,8 @@ def list_behind(case: str, documents: Collection[str], uow: UnitOfWork, vault: V
     salt = open_salt(case, uow, vault)
     for_words = list_due_files(documents, CaseNames(case, uow), words, salt, uow)
     behind = [item for _review, item in for_words]
-    behind += list_unsearched(case, list_files_of(documents, uow), uow)
+    files = [item for item in list_files(case, uow) if item.document in documents]
+    behind += list_unsearched(case, files, uow)
     behind += list_unresolved(case, documents, uow, vault)
     return list(dict.fromkeys(behind))
 
@@ -181,6 +187,13 @@ def _catch_up_left_out(case: str, units: UnitOfWorkFactory, vault: Vault) -> Non
             announce_secrets(case, uow, own_roles=False)  # Typed text is checked again.
             compare_copies(case, list_documents(case, uow), uow, vault)
         uow.commit()
+
+
+def catch_up_secret_words(case: str, units: UnitOfWorkFactory, vault: Vault, at: datetime) -> None:
+    """Catch up every document that may hold words which are hidden from everybody."""
+    with units() as uow:
+        documents = list_with_secret_words(load_word_rules(case, uow, vault), uow)
+    catch_up(case, documents, units, vault, at)
 
 
 def catch_up_passages(case: str, units: UnitOfWorkFactory, vault: Vault) -> list[Item]:

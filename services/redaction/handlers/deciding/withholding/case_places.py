@@ -32,6 +32,7 @@ from services.redaction.handlers.documents.case_files import (
     open_text,
 )
 from services.redaction.handlers.documents.reviews import name_documents
+from services.redaction.handlers.rules.catching_up import catch_up
 from services.redaction.handlers.rules.copies.closing import list_copies, name_copies
 from services.redaction.handlers.rules.withholding.case_secrets import name_words
 from services.redaction.handlers.rules.withholding.likenesses import Alike, list_likenesses
@@ -120,7 +121,8 @@ def show_places(
     def select(file: Item, _text: str) -> list[SecretPlace]:
         return sorted(one for item, one in places if item == file.id)
 
-    return _list_places(case, files, select, units, partial(open_text, vault=vault, actor=actor))
+    read = partial(open_text, vault=vault, actor=actor)
+    return _list_places(case, files, select, units, vault, read)
 
 
 def list_open_likenesses(
@@ -180,7 +182,7 @@ def search_case(
     def search(file: Item, _text: str) -> list[SecretPlace]:
         return [SecretPlace(*one) for one in places_of(own.pop(file), words)]
 
-    return _list_places(case, files, search, units, read)
+    return _list_places(case, files, search, units, vault, read)
 
 
 def _list_places(
@@ -188,12 +190,15 @@ def _list_places(
     files: Sequence[Item],
     find: Callable[[Item, str], Sequence[SecretPlace]],
     units: UnitOfWorkFactory,
+    vault: Vault,
     read: Callable[[Item], str],
 ) -> Json:
     with ThreadPoolExecutor(OPENED_AT_ONCE) as pool:
         texts = zip(files, pool.map(read, files), strict=True)
         every = ((file, text, one) for file, text in texts for one in find(file, text))
         found = list(islice(every, MOST_PLACES + 1))
+    # Each place is said to be redacted or not, which must be by today's decisions.
+    catch_up(case, {file.document for file, _text, _place in found}, units, vault)
     with units() as uow:
         names, passages = name_documents(case, uow), uow.find(Passage, case=case)
         open_now = {one.id for one in uow.find(Review, case=case, state=ReviewState.PROPOSED)}

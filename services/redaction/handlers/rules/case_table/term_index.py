@@ -28,6 +28,7 @@ from services.redaction.handlers.documents.labels import open_assigned
 from services.redaction.handlers.documents.register.stored_register import open_salt
 from services.redaction.handlers.rules.case_table.case_terms import CaseTerms
 from services.redaction.handlers.rules.case_table.word_rules import WordRules
+from shared.ports.records import ChangeToken
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 from shared.text.folding import fold_letters
@@ -87,11 +88,11 @@ def note_followed(
             keys[review.id] |= term_keys
 
     decided = _hash_decided(rules, uow, vault)
-    tokens = load_tokens(case, uow)
+    tokens = dict(uow.tally(ChangeToken, ("id", "token"), id=tuple(documents)).keys())
     new_indexes = []
-    for document in sorted(tokens.keys() & documents):
+    for document in sorted(documents):
         packed = pack_numbers(sorted(keys[document]))
-        stamp = _stamp(tokens[document], record.labels_version or 0)
+        stamp = _stamp(tokens.get(document, ""), record.labels_version or 0)
         index = TermIndex(document, case, stamp, packed, _digest_some(decided, packed))
         if document not in stored:
             new_indexes.append(index)

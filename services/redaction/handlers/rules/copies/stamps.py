@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator
 
 from services.redaction.domain.case_table.terms import derive_id
+from services.redaction.domain.marks.term_records import TermIndex
 from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.papers.records import Rewording
 from services.redaction.domain.passages.selection_records import LeftOutSentences, Selection
@@ -50,11 +51,13 @@ def stamp_documents(case: str, documents: Collection[str], uow: UnitOfWork) -> d
     tokens = dict(uow.tally(ChangeToken, ("id", "token"), id=[case, *ids]).keys())
     for document in ids:
         facts[document].append(tokens.get(document))
-    for (document,) in uow.tally(
-        Proposal, ("document",), document=ids, state=ProposalState.REJECTED
-    ):
-        # A Keep is asked about unless two people agree on it for the case.
-        facts[document].append(tokens.get(case))
+    # A Keep is asked about unless two people agree on it for the case. So the decisions on the
+    # document's own terms count, or all the case's if it has no index of those.
+    kept = uow.tally(Proposal, ("document",), document=ids, state=ProposalState.REJECTED)
+    with_keeps = [document for (document,) in kept]
+    followed = dict(uow.tally(TermIndex, ("id", "followed"), id=with_keeps).keys())
+    for document in with_keeps:
+        facts[document].append(followed.get(document) or tokens.get(case))
 
     for passage in uow.find(Passage, document=ids):
         facts[passage.document].append(passage)

@@ -22,6 +22,7 @@ from services.redaction.domain.records import Item, Proposal, ProposalState, Rev
 from services.redaction.domain.spans import BY_HAND, SPREAD
 from services.redaction.engine.case_table.taken_words import Taken, TakenWords
 from services.redaction.handlers.documents.by_document import (
+    derive_from_documents,
     derive_from_some,
     keep_with_case,
 )
@@ -30,7 +31,6 @@ from services.redaction.handlers.rules.case_table.word_rules import WordRules
 from services.redaction.handlers.rules.found_names import CaseNames
 from shared.ports.unit_of_work import UnitOfWork
 
-_FEW_FILES = 4  # It costs less to check so many than to work out what has changed in the case.
 _ADDED_LATER = (BY_HAND, *SPREAD)
 """The detectors of marks that are added after a file's index was made."""
 
@@ -84,9 +84,30 @@ def list_due_files(
     documents: Collection[str], names: CaseNames, rules: WordRules, salt: bytes, uow: UnitOfWork
 ) -> list[tuple[Review, Item]]:
     """Return the files of these documents that are due."""
-    load = partial(_load_files, rules.case, uow)
-    files = _join_files(derive_from_some(rules.case, documents, uow, "searched", load))
-    return [(file.review, file.item) for file in _select_due(files, names, rules, salt)]
+    if len(documents) == 1:
+        load = partial(_load_files, rules.case, uow)
+        files = _join_files(derive_from_some(rules.case, documents, uow, "searched", load))
+        due = [file for file in files if _is_due(file, names, rules, salt)]
+    else:
+        files = [file for file in _list_files(rules.case, uow) if file.review.id in documents]
+        due = _select_due(files, names, rules, salt)
+    return [(file.review, file.item) for file in due]
+
+
+def list_unindexed(case: str, uow: UnitOfWork) -> set[str]:
+    """Return the documents with a file that was damaged when its names were to be noted."""
+    return {file.review.id for file in _list_files(case, uow) if file.findings is None}
+
+
+def list_with_secret_words(rules: WordRules, uow: UnitOfWork) -> set[str]:
+    """Return the documents that may hold words which are hidden from everybody."""
+    secret = TakenWords([taken for taken in rules.binding if taken.from_all], rules.index_key)
+    files = _list_files(rules.case, uow)
+    return {
+        file.review.id
+        for file in files
+        if file.findings and secret.select_for(file.findings.word_index)
+    }
 
 
 def list_with_names_of(papers: Collection[str], case: str, uow: UnitOfWork) -> set[str]:
@@ -121,8 +142,6 @@ def _select_due(
     files: Sequence[_File], names: CaseNames, rules: WordRules, salt: bytes
 ) -> list[_File]:
     """Return the due files. Only those affected by a change since the last check can be."""
-    if len(files) <= _FEW_FILES:
-        return [file for file in files if _is_due(file, names, rules, salt)]
     # It is a list of one, so that it can be replaced.
     last_check = keep_with_case(
         rules.case, ("last-check", salt), lambda: [_Check({}, frozenset(), {})]
@@ -169,6 +188,11 @@ def _list_affected(
             or may_hold_a_change(file.findings, under_marks=file.has_kept_marks)
         ):
             yield file
+
+
+def _list_files(case: str, uow: UnitOfWork) -> list[_File]:
+    load = partial(_load_files, case, uow)
+    return derive_from_documents(case, uow, "searched", load, _join_files)
 
 
 def _load_files(case: str, uow: UnitOfWork, documents: Sequence[str]) -> dict[str, list[_File]]:

@@ -160,6 +160,9 @@ def test_only_files_that_may_hold_the_words_unproposed_are_opened(table, monkeyp
     table.do("take-out", "Dewsbury")
     _select(table, "source", text, f"at the {PUB}")
     table.site.hear("names.changed", document="source")
+    assert [one.document for one in opened] == ["source"]
+    for document in ("source", "other", "apart"):
+        table.site.proposals(document)
     assert sorted(one.document for one in opened) == ["other", "source"]
 
 
@@ -172,12 +175,13 @@ def test_the_list_has_each_word_once_and_one_change_takes_it_out_everywhere(tabl
     made = _change(table, "take-out-word", words["zorvath"])
     _change(replace(table, person=COLLEAGUE), "take-out-word", words["zorvath"], status=409)
     table.upload(b="It is the zorvath one. It came on the Saturday.")
+    table.site.proposals("a")  # It catches up when it is opened.
     row = table.row("zorvath")
     assert (row["state"], row["taken_out"], row["label"]) == ("taken-out", 3, "Person 2")
     assert list(_list_words(table)) == ["Saturday"]
     table.undo(made)
     table.site.work()
-    assert _list_spread(table, "a") == []
+    assert _list_spread(table, "a") == _list_spread(table, "b") == []
     assert _list_words(table)["zorvath"]["places"] == 3
 
 

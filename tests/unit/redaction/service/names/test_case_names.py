@@ -7,7 +7,7 @@ import pytest
 
 from services.redaction.detectors.ner.spreading import list_names
 from services.redaction.domain.detection.found_names import BY_CASE, FileFindings
-from services.redaction.domain.records import EditionState, ReviewState
+from services.redaction.domain.records import EditionState, Proposal, ReviewState
 from services.redaction.domain.spans import Category, Findings, Reason, Span
 from services.redaction.engine.detection.verifier_matches import DETECT
 from services.redaction.handlers.approving import approvals
@@ -81,7 +81,7 @@ def test_a_name_is_not_stored_and_stays_in_its_case(site):
     event = site.accepted("unused", b"")
     body = {**event.body, "document": "a", "object": sealed.object}
     site.again(replace(event, case="case-2", body=body))
-    catching_up.catch_up("case-2", site.units, site.vault)
+    catching_up.catch_up("case-2", ["a"], site.units, site.vault)
     assert list_spread(site, "a") == {}
     with site.units() as uow:
         rows = uow.find(FileFindings)
@@ -178,7 +178,7 @@ def test_a_released_document_keeps_its_copies_and_comes_back_to_the_queue(site):
 
 
 def test_only_a_file_that_holds_a_new_name_is_opened_again(site, monkeypatch):
-    """And only once, also when the event comes twice."""
+    """Not before somebody needs it, and then only once."""
     upload(site, a=MISSED, **{f"d{n}": f"nothing was heard on visit {n}." for n in range(5)})
     opened = []
     real = name_search.open_reading
@@ -187,6 +187,9 @@ def test_only_a_file_that_holds_a_new_name_is_opened_again(site, monkeypatch):
     )
     upload(site, b=FOUND, c=f"Later: {FOUND}")
     site.hear("names.changed", document="b")
+    assert not opened
+    for document in ("a", "d0", "b", "a"):
+        read_view(site, document)
     assert [item.document for item in opened] == ["a"]
 
 
@@ -194,25 +197,26 @@ def test_a_search_that_dies_or_is_overtaken_ends_the_same(site, monkeypatch):
     """The first attempt dies after one file; in the second another worker hears of a withdrawal."""
     upload(site, a=MISSED, c=f"so {MISSED}")
     site.accept("b", FOUND.encode())
-    real = catching_up._reconcile_document
+    real = catching_up._catch_up_document
 
     def die():
         raise Unavailable("vault-away", "Away.")
 
     def overtake():
         site.withdraw("b")
-        catching_up.catch_up(CASE, site.units, site.vault)
+        catching_up.catch_up(CASE, ["a", "c"], site.units, site.vault)
 
     steps = [lambda: None, die, overtake]
     monkeypatch.setattr(
         catching_up,
-        "_reconcile_document",
+        "_catch_up_document",
         lambda *given: (steps and steps.pop(0)()) or real(*given),
     )
     with pytest.raises(Unavailable):
-        catching_up.catch_up(CASE, site.units, site.vault)
-    assert [list_spread(site, key) for key in "ac"] == [{NAME: "open"}, {}]
-    catching_up.catch_up(CASE, site.units, site.vault)
+        catching_up.catch_up(CASE, ["a", "c"], site.units, site.vault)
+    with site.units() as uow:
+        assert set(uow.tally(Proposal, ("document",), detector=BY_CASE)) == {("a",)}
+    catching_up.catch_up(CASE, ["a", "c"], site.units, site.vault)
     assert [list_spread(site, key) for key in "ac"] == [{}, {}]
 
 
