@@ -190,6 +190,8 @@ def _judge(words: tuple[str, ...], title: str, name: tuple[str, ...]) -> Fit:
 
 def _judge_several(words: tuple[str, ...], name: tuple[str, ...]) -> Fit:
     """Return how well two or more words fit one name."""
+    if _share_too_little(words, name):
+        return Fit.NONE
     turned = [(*words[1:], words[0])] if words[0][1:] else []
     is_shorter = any(shortens(NameForm(order), NameForm(name)) for order in (words, *turned))
     if is_shorter or words == name[: len(words)]:
@@ -201,6 +203,17 @@ def _judge_several(words: tuple[str, ...], name: tuple[str, ...]) -> Fit:
         return Fit.GENERATED
     is_misspelt = "-" in name[0] and OSA.distance("-".join(words), name[0]) == 1  # "Ellie May"
     return Fit.POSSIBLE if is_misspelt else Fit.NONE
+
+
+def _share_too_little(words: tuple[str, ...], name: tuple[str, ...]) -> bool:
+    """Return whether fewer than two words are in a name, even as initials, and none is joined.
+
+    In a large case nearly every pair of names is like that, and nothing else need be tried.
+    """
+    if list_pieces(words) != words or list_pieces(name) != name:
+        return False
+    own = {*name, *(word[:1] for word in name)}
+    return sum(word in own for word in words) <= 1
 
 
 def describe_entry(entry: Entry, others: Iterable[Entry] = ()) -> Person:

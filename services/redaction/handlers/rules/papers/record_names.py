@@ -1,12 +1,14 @@
 """Says whether some words name a person whom the agencies' records of a case name."""
 
 from collections.abc import Collection
+from functools import partial
 
 from services.redaction.detectors.word_lists.cues import TITLES
 from services.redaction.domain.detection.found_names import derive_key
 from services.redaction.domain.records import UNDER_REVIEW, Review
 from services.redaction.domain.register.generic_words import GENERIC
 from services.redaction.domain.register.linked import LinkedRegister
+from services.redaction.handlers.documents.by_document import derive_from_some
 from services.redaction.handlers.documents.papers.own_papers import is_paper
 from services.redaction.handlers.documents.register.stored_register import open_salt
 from services.redaction.handlers.rules.found_names import _load_file_names
@@ -49,7 +51,8 @@ def _select_named_in(
 ) -> set[str]:
     """Return those of the names that share a word with a person who was found in these records."""
     found_keys: set[int] = set()
-    for files in _load_file_names(uow, records).values():
+    load = partial(_load_file_names, uow)
+    for files in derive_from_some(case, records, uow, "names", load).values():
         for file in files:
             found_keys |= file.keys
     salt = open_salt(case, uow, vault)
