@@ -6,16 +6,16 @@ those, and no offset moves.
 """
 
 import re
-from bisect import bisect_left, bisect_right
+from bisect import bisect_right
 from collections.abc import Sequence
 from functools import cached_property
 from itertools import pairwise
 from operator import attrgetter
 from statistics import median_low
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 from services.redaction.detectors.text.layout import evened, unwrapped
-from services.redaction.domain.reading.model import Block, Page, Word
+from services.redaction.domain.reading.model import Block, Page, Word, Words
 
 _BETWEEN_WORDS = re.compile(r"\s+(?:(?<=\n)>[\s>]*|\|\s+)?")
 _TYPED_GAP = re.compile(r"\t|\||   ")
@@ -64,7 +64,7 @@ class Gaps:
         if not self._pages:
             return False
         words = self._pages[bisect_right(self._pages, place, key=_START) - 1].words
-        index = bisect_left(words, place, key=_START)
+        index = cast("Words", words).count_before(place)
         return 0 < index < len(words) and words[index - 1].line != words[index].line
 
     def write_out(self, start: int, end: int) -> str:
@@ -91,12 +91,14 @@ class Gaps:
 
     def _measure_space(self, start: int, end: int) -> Gap | None:
         page = self._pages[bisect_right(self._pages, end, key=_START) - 1]
-        index = bisect_left(page.words, end, key=_START)
+        index = cast("Words", page.words).count_before(end)
         if not 0 < index < len(page.words):
             return None
         before, word = page.words[index - 1], page.words[index]
         if (before.end, word.start) != (start, end):
             return None
+        if before.line == word.line and _is_narrow(word.x0 - before.x1, [word]):
+            return None  # as nearly every space is, so the rest of its line need not be looked at
         lines = self._list_lines(page, index)
         if before.line == word.line:
             is_wide = _is_wide(word.x0 - before.x1, lines[word.line])
@@ -111,8 +113,7 @@ class Gaps:
         place = page.words[index].start
         first = max(self._text.rfind(mark, page.start, place) for mark in "\n\t")
         lines: dict[int, list[Word]] = {}
-        for near in range(max(0, index - _NEAR), min(index + _NEAR, len(page.words))):
-            word = page.words[near]
+        for word in page.words[max(0, index - _NEAR) : index + _NEAR]:
             if word.start <= first:
                 continue
             lines.setdefault(word.line, []).append(word)
@@ -147,10 +148,14 @@ class Gaps:
         return index >= 0 and place < self._rows[index].end
 
 
+def _is_narrow(width: float, words: Sequence[Word]) -> bool:
+    """Return whether so much room is too little for a gap, in any line that has these words."""
+    return width <= _WIDE_IN_HEIGHTS * max(word.y1 - word.y0 for word in words)
+
+
 def _is_wide(width: float, line: Sequence[Word]) -> bool:
     """Return whether so much room is clearly more than the spaces of a line."""
-    height = max(word.y1 - word.y0 for word in line)
-    if width <= _WIDE_IN_HEIGHTS * height:
+    if _is_narrow(width, line):
         return False
     letters = sum(word.end - word.start for word in line)
     letter = sum(word.x1 - word.x0 for word in line) / letters

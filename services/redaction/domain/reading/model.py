@@ -13,6 +13,7 @@ the canonical ``text`` by half-open character ranges ``[start, end)``:
 """
 
 from array import array
+from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
@@ -98,6 +99,10 @@ class Words(Sequence[Word]):
         """Where each word begins and ends in the text, without making the words."""
         return zip(*self._columns[:2], strict=True)
 
+    def count_before(self, place: int) -> int:
+        """Return how many words begin before a place in the text, without making the words."""
+        return bisect_left(self._columns[0], place) if self._columns else 0
+
     def __len__(self) -> int:
         return len(self._columns[0]) if self._columns else 0
 
@@ -110,8 +115,10 @@ class Words(Sequence[Word]):
     def __getitem__(self, at: slice) -> tuple[Word, ...]: ...
     def __getitem__(self, at: int | slice) -> Word | tuple[Word, ...]:
         if isinstance(at, slice):
-            return tuple(self)[at]
-        return Word._make(column[at] for column in self._columns or ((),))
+            return tuple(
+                map(Word._make, zip(*(column[at] for column in self._columns), strict=True))
+            )
+        return Word._make([column[at] for column in self._columns or ((),)])
 
     def __eq__(self, other: object) -> bool:
         if isinstance(other, Words):

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from services.redaction.domain.ranges import merge_ranges
@@ -82,7 +83,7 @@ def draw_grounds(
     """
     request = {"task": "ground", "dpi": dpi, "pages": [page.number for page in pages]}
     frames = sandbox.run(PROGRAM, request, _SourceWithWords(source, reading, pages), RENDER_LIMITS)
-    fonts_used = 0
+    fonts_used, ground = 0, None
     try:
         for page in pages:
             untrusted_page = _take_object(frames)
@@ -94,7 +95,11 @@ def draw_grounds(
                 for untrusted_word in _checked_list(untrusted_page.get("runs"))
             ]
             fonts_used = max([fonts_used, *(run.font + 1 for word in runs for run in word)])
-            on_ground(_rendered(_take_object(frames), frames, page.number, dpi), runs)
+            if "same_ground" not in untrusted_page:
+                ground = _rendered(_take_object(frames), frames, page.number, dpi)
+            elif ground is None:
+                raise crash("ground")
+            on_ground(replace(ground, number=page.number), runs)
         untrusted_substitutes = _checked_list(_take_object(frames).get("substitutes"))
         if len(untrusted_substitutes) < fonts_used or next(frames, None) is not None:
             raise crash("substitutes")

@@ -20,8 +20,7 @@ from services.redaction.domain.reading.typed_page import WELL_PAST, Decoration
 from services.redaction.readers.pdfs.pdf_file import _DEEPEST, Box, _inside, _through
 from services.redaction.readers.pdfs.pdf_shapes import ToView
 from services.redaction.readers.pdfs.typed.glyphs import Glyph
-
-Pixels = NDArray[np.uint8]
+from services.redaction.readers.pdfs.typed.ink import Pixels
 
 _THIN = 0.3  # ems: what is thicker is a highlight
 _TALLEST = 1.6  # ems of a highlight
@@ -55,15 +54,18 @@ def find_candidates(
 
     The boxes of the ``text_objects`` take in their spaces, which have no glyphs.
     """
-    sizes = np.array([glyph.look.size for glyph in glyphs])
-    bases = np.array([glyph.base for glyph in glyphs])
-    middles = np.array([(glyph.box[0] + glyph.box[2]) / 2 for glyph in glyphs])
     objects = (
         pdfium.FPDFPage_GetObject(page, n) for n in range(pdfium.FPDFPage_CountObjects(page))
     )
+    paths = list(_list_paths(objects, to_view))
+    if not paths or not glyphs:
+        return []
+    sizes = np.array([glyph.look.size for glyph in glyphs])
+    bases = np.array([glyph.base for glyph in glyphs])
+    middles = np.array([(glyph.box[0] + glyph.box[2]) / 2 for glyph in glyphs])
 
     candidates, wordless = [], []
-    for path, box in _list_paths(objects, to_view) if glyphs else ():
+    for path, box in paths:
         left, top, right, bottom = box
         thin = bottom - top <= _THIN * sizes
         crossing = thin & (bases - _ABOVE * sizes <= top) & (top <= bases + _BELOW * sizes)

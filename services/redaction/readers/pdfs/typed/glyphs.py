@@ -5,10 +5,12 @@ import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
+from itertools import chain
 from typing import Any, NamedTuple
 
 import numpy as np
 import pypdfium2.raw as pdfium
+from numpy.typing import NDArray
 
 from services.redaction.readers.base.lines import around
 from services.redaction.readers.pdfs.pdf_calls import bare
@@ -75,17 +77,20 @@ class PageGlyphs:
     def __init__(self, text_page: Any, view: ViewMatrix) -> None:
         self._text_page, self._view = text_page, view
         self.glyphs = list(self._read())
-        boxes = np.array([glyph.box for glyph in self.glyphs], float).reshape(-1, 4)
-        self._boxes = boxes
-        self._across = (boxes[:, 0] + boxes[:, 2]) / 2
-        self._down = (boxes[:, 1] + boxes[:, 3]) / 2
+        self._boxes = boxes = stack_boxes([glyph.box for glyph in self.glyphs])
+        across, down = (boxes[:, 0] + boxes[:, 2]) / 2, (boxes[:, 1] + boxes[:, 3]) / 2
+        # In order of their middles from the top, so that a word is sought in its own line only.
+        self._from_top = down.argsort()
+        self._across, self._down = across[self._from_top], down[self._from_top]
 
     def list_within(self, box: Box) -> list[Glyph]:
         """Return the glyphs whose middles lie in a box."""
         left, top, right, bottom = box
-        level = (top - _SLACK <= self._down) & (self._down <= bottom + _SLACK)
-        inside = level & (left <= self._across) & (self._across <= right)
-        return [self.glyphs[number] for number in np.flatnonzero(inside).tolist()]
+        first = self._down.searchsorted(top - _SLACK)
+        level = slice(first, self._down.searchsorted(bottom + _SLACK, "right"))
+        across = self._across[level]
+        inside = self._from_top[level][(left <= across) & (across <= right)]
+        return [self.glyphs[number] for number in sorted(inside.tolist())]
 
     def has_neighbour(self, glyph: Glyph, reach: float) -> bool:
         """Return whether the ink of another glyph comes within so many points of a glyph's."""
@@ -162,6 +167,11 @@ class PageGlyphs:
         """Return a step in the page's own coordinates as it is seen: across, and down."""
         across, down = self._view.across, self._view.down
         return across[0] * along + across[1] * up, down[0] * along + down[1] * up
+
+
+def stack_boxes(boxes: Sequence[Box]) -> NDArray[np.float64]:
+    """Return an array with a row for each box."""
+    return np.fromiter(chain.from_iterable(boxes), np.float64, 4 * len(boxes)).reshape(-1, 4)
 
 
 def spell(word: str, candidates: Sequence[Glyph]) -> list[Glyph] | None:

@@ -21,7 +21,6 @@ from typing import Any, NamedTuple
 
 import numpy as np
 import pypdfium2.raw as pdfium
-from numpy.typing import NDArray
 from PIL import Image
 
 from services.redaction.domain.reading.typed_page import Decoration, Run
@@ -39,16 +38,24 @@ from services.redaction.readers.pdfs.pdf_file import (
 )
 from services.redaction.readers.pdfs.typed.decorations import (
     NotPlain,
-    Pixels,
     find_candidates,
     measure_decoration,
 )
 from services.redaction.readers.pdfs.typed.glyph_shapes import GlyphShapes, enlarge_glyph
-from services.redaction.readers.pdfs.typed.glyphs import Glyph, PageGlyphs, spell
+from services.redaction.readers.pdfs.typed.glyphs import Glyph, PageGlyphs, spell, stack_boxes
+from services.redaction.readers.pdfs.typed.ink import (
+    Boxes,
+    Mask,
+    Pixels,
+    count_shared,
+    have_ink,
+    measure_depth,
+)
 from services.redaction.readers.pdfs.words.extraction import ViewMatrix
 from shared.ports.program import Emit, ProgramSource
 
 _MOST_GLYPHS = 30_000  # of a page: each word is looked for among all of them
+_WHITE = 255
 _INK = 16  # levels by which a letter differs from its ground at least
 _UNREADABLE = 2.4  # points: a lower string is hidden text to the reader, and a speck to the eye
 _FRINGE = 2  # pixels by which a letter's soft edge reaches beyond its box
@@ -76,9 +83,11 @@ def draw_grounds(
 ) -> None:
     """Emit each page's runs, then the size and pixels of its ground; last, the substitute faces.
 
+    A ground that is the same as the last is not sent again.
     ``ask`` gives the quarter turns and the words of the page with a number.
     """
     document, shapes = open_pdf(source), GlyphShapes()
+    last_sent = None
     for number in pages:
         asked = json.loads(ask(b"%d" % number))
         page = open_page(document, number - 1)
@@ -91,10 +100,15 @@ def draw_grounds(
         except _NotParted as refusal:
             emit({"whole": str(refusal)})
         else:
-            emit({"runs": runs})
-            size = {"width": ground.width, "height": ground.height}
-            emit({"rendered": {"number": number, "dpi": usable, **size}})
-            emit((ground if tinted(ground) else ground.convert("L")).tobytes())
+            height, width, _ = ground.shape
+            measures, pixels = {"dpi": usable, "width": width, "height": height}, _pack(ground)
+            if (measures, pixels) == last_sent:
+                emit({"runs": runs, "same_ground": True})
+            else:
+                emit({"runs": runs})
+                emit({"rendered": {"number": number, **measures}})
+                emit(pixels)
+                last_sent = measures, pixels
         text_page.close()
         page.close()
     emit({"substitutes": shapes.list_substitutes()})
@@ -114,7 +128,7 @@ class _PageParts:
         self._signs_in_ground: list[Glyph] = []
         self._to_set: dict[int, list[Glyph]] = {}  # by the start of a word
 
-    def part(self, words: Sequence[_Word]) -> tuple[list[list[Run]], Image.Image]:
+    def part(self, words: Sequence[_Word]) -> tuple[list[list[Run]], Pixels]:
         """Return the runs of each word that is to be set, and the ground."""
         self._choose_words(words)
         if 2 * len(self._to_set) < len(words):
@@ -123,9 +137,11 @@ class _PageParts:
         left_out = self._list_left_out()
         bare = self._draw(left_out)
         whole = self._draw(())
-        depth = _measure_depth(whole, bare)
-        self._require_whole_letters(depth)
-        self._keep_partly_hidden_signs(depth, bare)
+        depth = measure_depth(whole, bare)
+        letters, signs = _separate_signs(self._list_glyphs())
+        if self._list_cut_off(letters, depth > _INK):
+            raise _NotParted("letter-partly-hidden")
+        self._keep_partly_hidden_signs(signs, depth, bare)
         self._require_same_colours(depth, bare)
         self._require_same_letters()
         self._keep_covered(depth.shape)
@@ -139,7 +155,7 @@ class _PageParts:
             list(self._make_runs(start, glyphs, decorations))
             for start, glyphs in self._to_set.items()
         ]
-        return runs, Image.fromarray(ground)
+        return runs, ground
 
     def _choose_words(self, words: Sequence[_Word]) -> None:
         """Find the glyphs of each word, and leave those words in the ground that cannot be set."""
@@ -191,23 +207,19 @@ class _PageParts:
             width, height, pixels = draw(self._page, self._dpi, grey=False)
         return np.frombuffer(pixels, np.uint8).reshape(height, width, 3)
 
-    def _to_pixels(self, boxes: Sequence[Box], shape: Sequence[int], grow: int) -> NDArray[np.intp]:
+    def _to_pixels(self, boxes: Sequence[Box], shape: Sequence[int], grow: int) -> Boxes:
         height, width = shape[:2]
         # A page is stretched to a whole number of pixels each way.
         scales = [width / self._view.width, height / self._view.height] * 2
-        edges = np.array(boxes, float).reshape(-1, 4) * scales
+        edges = stack_boxes(boxes) * scales
         grown = np.hstack([np.floor(edges[:, :2]) - grow, np.ceil(edges[:, 2:]) + grow])
-        clipped: NDArray[np.intp] = grown.clip(0, [width, height, width, height]).astype(np.intp)
+        clipped: Boxes = grown.clip(0, [width, height, width, height]).astype(np.intp)
         return clipped
 
-    def _require_whole_letters(self, depth: Pixels) -> None:
-        letters = [glyph for glyph in self._list_glyphs() if any(map(str.isalnum, glyph.text))]
-        if self._list_cut_off(letters, depth > _INK):
-            raise _NotParted("letter-partly-hidden")
-
-    def _keep_partly_hidden_signs(self, depth: Pixels, bare: Pixels) -> None:
+    def _keep_partly_hidden_signs(
+        self, signs: Sequence[Glyph], depth: Pixels, bare: Pixels
+    ) -> None:
         """Set whole, a sign that is partly hidden would say more than its source does."""
-        signs = [glyph for glyph in self._list_glyphs() if not any(map(str.isalnum, glyph.text))]
         # The tail of a small comma fills so little of a pixel that any ink at all must count.
         for sign in self._list_cut_off(signs, depth > 0):
             [(left, top, right, bottom)] = self._to_pixels([sign.box], depth.shape, 0)
@@ -218,21 +230,20 @@ class _PageParts:
             if not lies_on_line:
                 self._keep([sign])
 
-    def _list_cut_off(self, glyphs: Sequence[Glyph], ink: NDArray[np.bool_]) -> list[Glyph]:
+    def _list_cut_off(self, glyphs: Sequence[Glyph], ink: Mask) -> list[Glyph]:
         """A glyph's box is that of its ink. So one without ink at a side is cut off or covered."""
         # pdfium moves each glyph to a whole pixel, which can take a full stop out of its box.
         left, top, right, bottom = self._to_pixels([glyph.box for glyph in glyphs], ink.shape, 1).T
-        count_ink = _make_counter(ink)
         across = np.minimum((_EDGE * (right - left)).astype(int) + _FRINGE, right - left)
         down = np.minimum((_EDGE * (bottom - top)).astype(int) + _FRINGE, bottom - top)
-        is_cut_off = np.zeros(len(glyphs), np.bool_)
-        for side in (
+        sides = [
             (left, top, left + across, bottom),
             (right - across, top, right, bottom),
             (left, top, right, top + down),
             (left, bottom - down, right, bottom),
-        ):
-            is_cut_off |= count_ink(*side) == 0
+        ]
+        is_inked = have_ink(ink, np.hstack(sides).T).reshape(len(sides), len(glyphs))
+        is_cut_off = ~is_inked.all(axis=0)
         return [glyphs[number] for number in np.flatnonzero(is_cut_off).tolist()]
 
     def _require_same_colours(self, depth: Pixels, bare: Pixels) -> None:
@@ -275,7 +286,7 @@ class _PageParts:
             else:
                 self._keep(new[key])
 
-    def _keep_covered(self, shape: Sequence[int]) -> None:
+    def _keep_covered(self, shape: tuple[int, ...]) -> None:
         """Where two glyphs share a place, the ink may be all the one's, and the other covered.
 
         A form that was corrected with a white box has such places. Each glyph is looked at alone,
@@ -283,13 +294,8 @@ class _PageParts:
         """
         glyphs = self._list_glyphs()
         boxes = self._to_pixels([glyph.box for glyph in glyphs], shape, 0)
-        layers = np.zeros(shape, np.int16)
-        for left, top, right, bottom in boxes.tolist():
-            layers[top + 1 : bottom - 1, left + 1 : right - 1] += 1
-        if layers.max() <= 1:
-            return
+        shared = count_shared(boxes, shape)
         left, top, right, bottom = boxes.T
-        shared = _make_counter(layers > 1)(left, top, right, bottom)
         inner_area = np.maximum(right - left - 2, 0) * np.maximum(bottom - top - 2, 0)
         for number in np.flatnonzero(shared > _SHARED * inner_area).tolist():
             glyph = glyphs[number]
@@ -327,18 +333,20 @@ class _PageParts:
             if lost[top:bottom, left:right].any() and self._is_free_sign(sign):
                 self._signs_in_ground.append(sign)
                 self._clear(lost, [sign.box])
-        if lost.sum() >= _LEAST_LOST:
+        if np.count_nonzero(lost) >= _LEAST_LOST:
             raise _NotParted("sign-lost")
 
     def _add_signs(self, ground: Pixels, whole: Pixels) -> Pixels:
         """Return a ground with the page's own pixels where signs stay in it."""
+        if not self._signs_in_ground:
+            return ground
         with_signs = ground.copy()
         boxes = [sign.box for sign in self._signs_in_ground]
         for left, top, right, bottom in self._to_pixels(boxes, ground.shape, 1).tolist():
             with_signs[top:bottom, left:right] = whole[top:bottom, left:right]
         return with_signs
 
-    def _clear(self, mask: NDArray[np.bool_], boxes: Sequence[Box]) -> None:
+    def _clear(self, mask: Mask, boxes: Sequence[Box]) -> None:
         for left, top, right, bottom in self._to_pixels(boxes, mask.shape, _FRINGE).tolist():
             mask[top:bottom, left:right] = False
 
@@ -397,29 +405,42 @@ class _PageParts:
             start = end
 
 
-def _make_counter(mask: NDArray[np.bool_]) -> Callable[..., NDArray[np.int32]]:
-    """Return a function that counts a mask's pixels in many boxes at once, given their edges."""
-    sums = np.zeros((mask.shape[0] + 1, mask.shape[1] + 1), np.int32)
-    mask.cumsum(1, np.int32, out=sums[1:, 1:])
-    for row in range(len(mask)):  # numpy's own sum down the columns is much slower
-        sums[row + 1] += sums[row]
-    return lambda x0, y0, x1, y1: sums[y1, x1] - sums[y0, x1] - sums[y1, x0] + sums[y0, x0]
+def _pack(ground: Pixels) -> bytes:
+    """Return a ground's pixels, in grey unless it has colour."""
+    # Most rows are plain white. Those have no colour, and are white in grey too.
+    is_drawn_on = ground.reshape(len(ground), -1).min(axis=1) < _WHITE
+    grey = np.full(ground.shape[:2], _WHITE, np.uint8)
+    if is_drawn_on.any():
+        drawn_rows = Image.fromarray(ground[is_drawn_on])
+        if tinted(drawn_rows):
+            return ground.tobytes()
+        grey[is_drawn_on] = np.asarray(drawn_rows.convert("L"))
+    return grey.tobytes()
 
 
-def _measure_depth(page: Pixels, bare: Pixels) -> Pixels:
-    """Return how far each pixel of a page differs from the same without its words."""
-    difference = np.maximum(page, bare) - np.minimum(page, bare)
-    red, green, blue = difference.transpose(2, 0, 1)
-    depth: Pixels = np.maximum(np.maximum(red, green), blue)
-    return depth
+def _separate_signs(glyphs: Iterable[Glyph]) -> tuple[list[Glyph], list[Glyph]]:
+    """Return the glyphs that have a letter or a figure, and the others."""
+    letters, signs = [], []
+    for glyph in glyphs:
+        if glyph.text.isalnum() or any(map(str.isalnum, glyph.text)):
+            letters.append(glyph)
+        else:
+            signs.append(glyph)
+    return letters, signs
 
 
 def _identify(glyph: Glyph) -> Hashable:
     """Return what tells a font's glyphs apart, even two that are said to be the same letter."""
-    look = glyph.look
     left, top, right, bottom = glyph.box
-    edges = left - glyph.x, top - glyph.base, right - glyph.x, bottom - glyph.base
-    return look.font, glyph.text, *(round(1000 * edge / look.size) for edge in edges)
+    x, base, size = glyph.x, glyph.base, glyph.look.size
+    return (
+        glyph.look.font,
+        glyph.text,
+        round(1000 * (left - x) / size),
+        round(1000 * (top - base) / size),
+        round(1000 * (right - x) / size),
+        round(1000 * (bottom - base) / size),
+    )
 
 
 def _goes_on(last: Glyph, glyph: Glyph) -> bool:
