@@ -8,8 +8,9 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-_M_ARENA_MAX = -8  # of glibc's malloc.h
+_M_TRIM_THRESHOLD, _M_MMAP_THRESHOLD, _M_ARENA_MAX = -1, -3, -8  # of glibc's malloc.h
 _HEAPS = 2
+_LARGEST_REUSED, _MOST_KEPT = 16 << 20, 64 << 20  # bytes
 _NEW_OBJECTS = 10_000
 """More than a page leaves: by default Python looks for rubbish several times in each."""
 _TIDY_SECONDS = 60.0
@@ -23,6 +24,15 @@ def share_heaps() -> None:
     what the largest file needed there. Another C library is left as it is.
     """
     _ask("mallopt", _M_ARENA_MAX, _HEAPS)
+
+
+def reuse_large_blocks() -> None:
+    """Let one page's pixels take the memory of the last; for a process that soon ends.
+
+    By default glibc hands such a block back, and the kernel clears it anew for the next page.
+    """
+    _ask("mallopt", _M_MMAP_THRESHOLD, _LARGEST_REUSED)
+    _ask("mallopt", _M_TRIM_THRESHOLD, _MOST_KEPT)
 
 
 def give_back() -> None:

@@ -21,6 +21,7 @@ class Subset:
 
     name: str
     widths: dict[str, int]
+    letters: frozenset[str]
 
     def measure(self, text: str) -> float:
         """Return the width of a text in ems."""
@@ -42,18 +43,19 @@ def list_faces() -> tuple[str, ...]:
 @cache
 def open_subset(name: str) -> Subset:
     """Return the subset of this name."""
-    return Subset(name, json.loads((_FOLDER / f"{name}.json").read_bytes()))
+    widths = json.loads((_FOLDER / f"{name}.json").read_bytes())
+    return Subset(name, widths, frozenset(widths))
 
 
 def can_set(text: str) -> bool:
     """Return whether the subsets have every letter of a text. All faces have the same."""
-    return open_subset(f"{PLAIN_FACE}-{_LARGE_ALPHABET}").widths.keys() >= set(text)
+    return open_subset(f"{PLAIN_FACE}-{_LARGE_ALPHABET}").letters.issuperset(text)
 
 
 def choose_subset(face: str, text: str) -> Subset:
     """Return the smaller subset of a face that has a text which ``can_set`` allows."""
     small = open_subset(f"{face}-{_SMALL_ALPHABET}")
-    return small if small.widths.keys() >= set(text) else open_subset(f"{face}-{_LARGE_ALPHABET}")
+    return small if small.letters.issuperset(text) else open_subset(f"{face}-{_LARGE_ALPHABET}")
 
 
 def locate_face(face: str) -> str:

@@ -95,10 +95,8 @@ class Gaps:
         if not 0 < index < len(page.words):
             return None
         before, word = page.words[index - 1], page.words[index]
-        if (before.end, word.start) != (start, end):
+        if (before.end, word.start) != (start, end) or self._runs_on(before, word):
             return None
-        if before.line == word.line and _is_narrow(word.x0 - before.x1, [word]):
-            return None  # as nearly every space is, so the rest of its line need not be looked at
         lines = self._list_lines(page, index)
         if before.line == word.line:
             is_wide = _is_wide(word.x0 - before.x1, lines[word.line])
@@ -107,6 +105,12 @@ class Gaps:
         elif self._is_short_line(page, before, word, lines):
             return Gap(start, end, ends_line=True)
         return None
+
+    def _runs_on(self, before: Word, word: Word) -> bool:
+        """Return whether two words show by themselves that no gap parts them, as nearly all do."""
+        if before.line == word.line:
+            return _is_narrow(word.x0 - before.x1, [word])
+        return self._text[word.start].islower()
 
     def _list_lines(self, page: Page, index: int) -> dict[int, list[Word]]:
         """Return the words near one in its paragraph or cell, by the number of their line."""
@@ -125,8 +129,6 @@ class Gaps:
         self, page: Page, last: Word, following: Word, lines: dict[int, list[Word]]
     ) -> bool:
         """Return whether a line was ended on purpose, and not because it was full."""
-        if self._text[following.start].islower():
-            return False
         if self._text[last.end - 1] == "." and _FIELD_NAME.match(self._text, following.start):
             return True
         if self._is_in_row(last.start):

@@ -14,9 +14,10 @@ the canonical ``text`` by half-open character ranges ``[start, end)``:
 
 from array import array
 from bisect import bisect_left
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
+from functools import partial
 from typing import Any, NamedTuple, Self, overload
 
 from services.redaction.domain.reading.formatting import UNFORMATTED, Formatting
@@ -79,6 +80,10 @@ class Word(NamedTuple):
     line: int
 
 
+_make_word: Callable[[Iterable[Any]], Word] = partial(tuple.__new__, Word)
+"""As ``Word._make``, at half the cost: it does not count the fields."""
+
+
 class Words(Sequence[Word]):
     """Words that never change, in a sixth of the memory: a long file has hundreds of thousands."""
 
@@ -107,7 +112,7 @@ class Words(Sequence[Word]):
         return len(self._columns[0]) if self._columns else 0
 
     def __iter__(self) -> Iterator[Word]:
-        return map(Word._make, zip(*self._columns, strict=True))
+        return map(_make_word, zip(*self._columns, strict=True))
 
     @overload
     def __getitem__(self, at: int) -> Word: ...
@@ -115,9 +120,8 @@ class Words(Sequence[Word]):
     def __getitem__(self, at: slice) -> tuple[Word, ...]: ...
     def __getitem__(self, at: int | slice) -> Word | tuple[Word, ...]:
         if isinstance(at, slice):
-            return tuple(
-                map(Word._make, zip(*(column[at] for column in self._columns), strict=True))
-            )
+            columns = (column[at] for column in self._columns)
+            return tuple(map(_make_word, zip(*columns, strict=True)))
         return Word._make([column[at] for column in self._columns or ((),)])
 
     def __eq__(self, other: object) -> bool:

@@ -59,10 +59,13 @@ class Grounds:
         """Part a file's typed pages in the sandbox. Raises Unavailable as the sandbox does."""
         grounds = cls()
         first_with: dict[tuple[int, bytes], int] = {}
+        last_pixels, digest = None, b""
 
         def take(ground: RenderedPage, words: Sequence[Sequence[Run]]) -> None:
-            identity = ground.width_px, hashlib.sha256(ground.pixels).digest()
-            first = first_with.setdefault(identity, ground.number)
+            nonlocal last_pixels, digest
+            if ground.pixels != last_pixels:
+                last_pixels, digest = ground.pixels, hashlib.sha256(ground.pixels).digest()
+            first = first_with.setdefault((ground.width_px, digest), ground.number)
             if first == ground.number:
                 grounds.pixels.add(ground)
                 if ground.pixels.strip(_WHITE):

@@ -244,6 +244,12 @@ def _look_at(items: Iterable[Any], drawn: Drawn, to_view: ToView, depth: int = 0
                 drawn.walls.append(box)
 
 
+def list_addresses(page: Any) -> Iterator[int]:
+    """Yield the address of each object of a page; a form object counts as one."""
+    for index in range(pdfium.FPDFPage_CountObjects(page)):
+        yield ctypes.addressof(pdfium.FPDFPage_GetObject(page, index).contents)
+
+
 def text_boxes(page: Any, to_view: ToView) -> Iterator[tuple[int, Box]]:
     """The address and the seen box of every text object, in the order they are drawn."""
     count = pdfium.FPDFPage_CountObjects(page)

@@ -28,7 +28,8 @@ def shorten_fillers(segment: Segment) -> Segment:
         return segment
     items, in_row = [], 0
     for item in segment.items:
-        if item.label or item.note:
+        has_no_filler = item.text and _FILLERS.isdisjoint(item.text)
+        if item.label or item.note or has_no_filler:
             items.append(item)
             in_row = 0
             continue
@@ -92,7 +93,6 @@ def _end_at_one_stop(row: _Row, other: _Row) -> bool:
 def _list_rows(
     segment: Segment, text: str, runs: TypedWords, substitutes: Sequence[Substitute]
 ) -> Iterator[_Row]:
-    hidden = _list_hidden(segment, text)
     for run in (run for word in segment.words for run in runs.get(word.start, ())):
         said, face = text[run.start : run.end].replace("\u00ad", "-"), substitutes[run.font].face
         for row in _ROW.finditer(said):
@@ -100,7 +100,8 @@ def _list_rows(
             size = run.size * substitutes[run.font].stretch
             left = run.x0 + measure(said[: row.start()], face, size)
             right = run.x1 - measure(said[row.end() :], face, size)
-            yield _Row(run.start + row.start() + _LONGEST, left, right, hidden)
+            cut = run.start + row.start() + _LONGEST
+            yield _Row(cut, left, right, _list_hidden(segment, text))
 
 
 def _list_hidden(segment: Segment, text: str) -> frozenset[str]:

@@ -16,7 +16,7 @@ import numpy as np
 from PIL import Image
 
 from services.redaction.domain.reading.model import Word
-from services.redaction.domain.reading.typed_page import WELL_PAST, Run
+from services.redaction.domain.reading.typed_page import WELL_PAST
 from services.redaction.editions.pages.drawing.pixels import Region
 from services.redaction.editions.pages.lines.segments import Segmenter
 from services.redaction.editions.pages.typed.ground_room import list_lines_under
@@ -43,6 +43,7 @@ class FormLines(Rules):
 
     def __init__(self, image: Image.Image, dpi: float, around: float) -> None:
         super().__init__(image, dpi, around)
+        self.ground = np.asarray(image)
         self._ends: dict[float, set[float]] = {}  # by the base line of an answer
 
     def walls(self, top: float, bottom: float) -> list[float]:
@@ -54,17 +55,21 @@ class FormLines(Rules):
         """Note the lines in each row that loses a word; return the words that are such lines."""
         typed = [word for word in words.page.words if word.start in words.runs]
         hidden = [word for word in typed if segmenter.touching(word.start, word.end)]
-        ground, blanks = np.asarray(self._image), []
+        bases = np.array([words.runs[word.start][0].base for word in typed])
+        blanks = []
         for name in hidden:
             run = words.runs[name.start][0]
             if run.base in self._ends:
                 continue
-            row = [word for word in typed if _is_level(words.runs[word.start][0], run)]
+            is_level = np.abs(bases - run.base) <= _SAME_ROW * run.size
+            row = [typed[number] for number in np.flatnonzero(is_level).tolist()]
             row.sort(key=attrgetter("x0"))
             lost = [word for word in row if segmenter.touching(word.start, word.end)]
-            drawn = list_lines_under(ground, self._scale, run.base, run.size)
+            drawn = list_lines_under(self.ground, self._scale, run.base, run.size)
             lines = [_Line(left, right) for left, right in drawn]
             for word in row:
+                if not _UNDERSCORES.search(words.reading.text, word.start, word.end):
+                    continue
                 if word not in lost and not any(box.meets(word) for box in boxes):
                     lines += _list_typed_lines(word, words)
             lines.sort(key=attrgetter("left"))
@@ -78,10 +83,6 @@ class FormLines(Rules):
                 if line.blank and line.blank not in blanks:
                     blanks.append(line.blank)
         return blanks
-
-
-def _is_level(run: Run, answer: Run) -> bool:
-    return abs(run.base - answer.base) <= _SAME_ROW * answer.size
 
 
 def _list_typed_lines(word: Word, words: PageWords) -> Iterator[_Line]:

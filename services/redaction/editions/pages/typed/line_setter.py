@@ -8,7 +8,7 @@ Underlines, strikes and highlights are drawn along their words, wherever those n
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from operator import attrgetter
+from operator import add, attrgetter
 from statistics import median
 
 from services.redaction.domain.detection.page_remarks import is_note, list_comment_places
@@ -330,8 +330,9 @@ class LineSetter:
             x = max(start, min(place - share * width, limit - width))
 
         decorated = []
+        gaps, widths = [token.gap for token in tokens], [token.width for token in tokens]
         for number, token in enumerate(tokens):
-            x += fit * token.gap if number else 0
+            x += fit * gaps[number] if number else 0
             is_last = number == len(tokens) - 1
             last_word = strip.items[-1].word
             runs_on = (
@@ -339,9 +340,9 @@ class LineSetter:
                 if is_last
                 else tokens[number + 1].is_glued
             )
-            text, end = token.text, x + fit * token.width
-            if not strip.anchor:
-                rest = fit * sum(later.gap + later.width for later in tokens[number + 1 :])
+            text, end = token.text, x + fit * widths[number]
+            if self._row_ends and not strip.anchor:
+                rest = fit * sum(map(add, gaps[number + 1 :], widths[number + 1 :]))
                 text, end = self._refill(token, end, limit - rest)
             text, size = text if runs_on else f"{text} ", round(shrink * token.size, 2)
             face = "" if token.is_note else token.look.face

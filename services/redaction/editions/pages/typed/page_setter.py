@@ -9,7 +9,6 @@ from dataclasses import replace
 from functools import partial
 from operator import attrgetter
 
-import numpy as np
 from PIL import Image
 
 from services.redaction.domain.reading.model import Page, Reading
@@ -124,7 +123,7 @@ class PageSetter:
         setter = LineSetter(words, self._replacements, key, made)
         for blank in blanks:
             setter.set_blank(blank)
-        setter.set_lines(lines, stops, np.asarray(grey), dpi / 72)
+        setter.set_lines(lines, stops, rules.ground, dpi / 72)
         for region in list_labelled(boxes):
             _label_box(page, region, key, made)
 

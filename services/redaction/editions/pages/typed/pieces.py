@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from services.redaction.editions.pages.drawing.chips import LABEL_SHADE
 from services.redaction.editions.pdfs.writer import Placed
-from services.redaction.imaging.font_subsets import can_set, choose_subset
+from services.redaction.imaging.font_subsets import choose_subset
 
 BLACK = 0
 PLATE_HEIGHT = 1.1  # of the size of its label
@@ -76,6 +76,7 @@ class Type:
 
 def measure(text: str, face: str, size: float) -> float:
     """Return the natural width of a text. Raises NotTypeset if the fonts lack a letter of it."""
-    if not can_set(text):
+    subset = choose_subset(face, text)
+    if not subset.letters.issuperset(text):
         raise NotTypeset("letter-not-in-fonts")
-    return choose_subset(face, text).measure(text) * size
+    return subset.measure(text) * size

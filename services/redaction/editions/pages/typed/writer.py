@@ -9,6 +9,7 @@ import zlib
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import astuple, dataclass
+from functools import cache
 from itertools import groupby
 from operator import attrgetter
 from typing import BinaryIO, Self
@@ -145,6 +146,7 @@ class _Pen:
         return b"%.3f %.3f %.3f rg\n" % tuple(level / 255 for level in colour.to_bytes(3))
 
 
+@cache
 def _name_font(subset: str) -> str:
     """Return a number: the name of a face could be a registered name, and stop the copy."""
     return f"F{list_subsets().index(subset)}"

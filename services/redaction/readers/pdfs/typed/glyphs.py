@@ -59,11 +59,13 @@ _NOT_PLAIN = Look(SourceFont(b"", is_outlined=False, slant=0, widening=1), 0, 0,
 class Glyph:
     """One glyph: what it says, the box of its ink, and where it stands on its base line.
 
-    ``index`` is its place in pdfium's text, and ``text_object`` the address of what draws it.
+    ``index`` is its place in pdfium's text, ``number`` that among the page's glyphs, and
+    ``text_object`` the address of what draws it.
     """
 
     text: str
     index: int
+    number: int
     text_object: int
     box: Box
     x: float
@@ -77,7 +79,8 @@ class PageGlyphs:
     def __init__(self, text_page: Any, view: ViewMatrix) -> None:
         self._text_page, self._view = text_page, view
         self.glyphs = list(self._read())
-        self._boxes = boxes = stack_boxes([glyph.box for glyph in self.glyphs])
+        edges = chain.from_iterable([glyph.box for glyph in self.glyphs])
+        self._boxes = boxes = np.fromiter(edges, np.float64).reshape(-1, 4)
         across, down = (boxes[:, 0] + boxes[:, 2]) / 2, (boxes[:, 1] + boxes[:, 3]) / 2
         # In order of their middles from the top, so that a word is sought in its own line only.
         self._from_top = down.argsort()
@@ -91,6 +94,10 @@ class PageGlyphs:
         across = self._across[level]
         inside = self._from_top[level][(left <= across) & (across <= right)]
         return [self.glyphs[number] for number in sorted(inside.tolist())]
+
+    def stack_boxes(self, glyphs: Sequence[Glyph]) -> NDArray[np.float64]:
+        """Return an array with the box of one of these glyphs in each row."""
+        return self._boxes.take([glyph.number for glyph in glyphs], axis=0)
 
     def has_neighbour(self, glyph: Glyph, reach: float) -> bool:
         """Return whether the ink of another glyph comes within so many points of a glyph's."""
@@ -119,23 +126,24 @@ class PageGlyphs:
         places = [ctypes.byref(numbers, 8 * number) for number in range(6)]
         box_places, origin_places = places[:4], places[4:]
         looks: dict[int, Look] = {}
-        last = None
+        last, count = None, 0
         for index in range(pdfium.FPDFText_CountChars(self._text_page)):
             text = chr(min(_get_unicode(handle, index), sys.maxunicode))
             if text.isspace() or not (text_object := _get_text_object(handle, index)):
                 continue
             _get_char_box(handle, index, *box_places)
             _get_char_origin(handle, index, *origin_places)
-            left, right, bottom, top, x, y = numbers
+            left, right, bottom, top, x, y = numbers[:]  # far quicker than one by one
             box = self._view.box(left, bottom, right, top)
             x, base, _, _ = self._view.box(x, y, x, y)
-            if last and (last.text_object, last.x, last.base) == (text_object, x, base):
+            if last and last.x == x and last.base == base and last.text_object == text_object:
                 # pdfium gives a ligature once for each letter, perhaps with a part of its box.
                 last.text, last.box = last.text + text, around([last.box, box])
                 continue
             if text_object not in looks:
                 looks[text_object] = self._read_look(index, text_object)
-            last = Glyph(text, index, text_object, box, x, base, looks[text_object])
+            last = Glyph(text, index, count, text_object, box, x, base, looks[text_object])
+            count += 1
             yield last
 
     def _read_look(self, index: int, address: int) -> Look:
@@ -167,11 +175,6 @@ class PageGlyphs:
         """Return a step in the page's own coordinates as it is seen: across, and down."""
         across, down = self._view.across, self._view.down
         return across[0] * along + across[1] * up, down[0] * along + down[1] * up
-
-
-def stack_boxes(boxes: Sequence[Box]) -> NDArray[np.float64]:
-    """Return an array with a row for each box."""
-    return np.fromiter(chain.from_iterable(boxes), np.float64, 4 * len(boxes)).reshape(-1, 4)
 
 
 def spell(word: str, candidates: Sequence[Glyph]) -> list[Glyph] | None:

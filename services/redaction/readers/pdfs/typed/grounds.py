@@ -15,22 +15,23 @@ import ctypes
 import json
 from collections import defaultdict
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
-from itertools import chain, groupby
+from itertools import chain
 from operator import sub
 from typing import Any, NamedTuple
 
 import numpy as np
 import pypdfium2.raw as pdfium
+from numpy.typing import ArrayLike
 from PIL import Image
 
 from services.redaction.domain.reading.typed_page import Decoration, Run
 from services.redaction.imaging.font_subsets import can_set
 from services.redaction.imaging.pixels import tinted
-from services.redaction.readers.base.lines import around
 from services.redaction.readers.pdfs.pdf_file import (
     Box,
     draw,
     leave_out,
+    list_addresses,
     open_page,
     open_pdf,
     text_boxes,
@@ -42,7 +43,7 @@ from services.redaction.readers.pdfs.typed.decorations import (
     measure_decoration,
 )
 from services.redaction.readers.pdfs.typed.glyph_shapes import GlyphShapes, enlarge_glyph
-from services.redaction.readers.pdfs.typed.glyphs import Glyph, PageGlyphs, spell, stack_boxes
+from services.redaction.readers.pdfs.typed.glyphs import Glyph, PageGlyphs, spell
 from services.redaction.readers.pdfs.typed.ink import (
     Boxes,
     Mask,
@@ -53,6 +54,7 @@ from services.redaction.readers.pdfs.typed.ink import (
 )
 from services.redaction.readers.pdfs.words.extraction import ViewMatrix
 from shared.ports.program import Emit, ProgramSource
+from shared.system.heap import reuse_large_blocks
 
 _MOST_GLYPHS = 30_000  # of a page: each word is looked for among all of them
 _WHITE = 255
@@ -86,6 +88,7 @@ def draw_grounds(
     A ground that is the same as the last is not sent again.
     ``ask`` gives the quarter turns and the words of the page with a number.
     """
+    reuse_large_blocks()
     document, shapes = open_pdf(source), GlyphShapes()
     last_sent = None
     for number in pages:
@@ -135,8 +138,12 @@ class _PageParts:
             raise _NotParted("few-words-can-be-set")
 
         left_out = self._list_left_out()
-        bare = self._draw(left_out)
         whole = self._draw(())
+        if left_out.issuperset(list_addresses(self._page)):
+            # Every object of the page is left out, so nothing would be drawn on the white paper.
+            bare = np.broadcast_to(np.full_like(whole[0], _WHITE), whole.shape)
+        else:
+            bare = self._draw(left_out)
         depth = measure_depth(whole, bare)
         letters, signs = _separate_signs(self._list_glyphs())
         if self._list_cut_off(letters, depth > _INK):
@@ -198,7 +205,7 @@ class _PageParts:
         return self._text_objects.keys() - self._in_ground
 
     def _list_glyphs(self) -> list[Glyph]:
-        return [glyph for glyphs in self._to_set.values() for glyph in glyphs]
+        return list(chain.from_iterable(self._to_set.values()))
 
     def _draw(self, text_objects: Collection[int], paths: Sequence[Any] = ()) -> Pixels:
         """Return the page in colour, without these objects."""
@@ -207,11 +214,11 @@ class _PageParts:
             width, height, pixels = draw(self._page, self._dpi, grey=False)
         return np.frombuffer(pixels, np.uint8).reshape(height, width, 3)
 
-    def _to_pixels(self, boxes: Sequence[Box], shape: Sequence[int], grow: int) -> Boxes:
+    def _to_pixels(self, boxes: ArrayLike, shape: Sequence[int], grow: int) -> Boxes:
         height, width = shape[:2]
         # A page is stretched to a whole number of pixels each way.
         scales = [width / self._view.width, height / self._view.height] * 2
-        edges = stack_boxes(boxes) * scales
+        edges = np.asarray(boxes, float).reshape(-1, 4) * scales
         grown = np.hstack([np.floor(edges[:, :2]) - grow, np.ceil(edges[:, 2:]) + grow])
         clipped: Boxes = grown.clip(0, [width, height, width, height]).astype(np.intp)
         return clipped
@@ -233,7 +240,7 @@ class _PageParts:
     def _list_cut_off(self, glyphs: Sequence[Glyph], ink: Mask) -> list[Glyph]:
         """A glyph's box is that of its ink. So one without ink at a side is cut off or covered."""
         # pdfium moves each glyph to a whole pixel, which can take a full stop out of its box.
-        left, top, right, bottom = self._to_pixels([glyph.box for glyph in glyphs], ink.shape, 1).T
+        left, top, right, bottom = self._to_pixels(self._glyphs.stack_boxes(glyphs), ink.shape, 1).T
         across = np.minimum((_EDGE * (right - left)).astype(int) + _FRINGE, right - left)
         down = np.minimum((_EDGE * (bottom - top)).astype(int) + _FRINGE, bottom - top)
         sides = [
@@ -248,21 +255,35 @@ class _PageParts:
 
     def _require_same_colours(self, depth: Pixels, bare: Pixels) -> None:
         """A word under a translucent box, or in a pattern, is not in the colour that it claims."""
-        colours, boxes = [], []
+        letters: list[Glyph] = []
+        starts = []  # among the letters, of each word and of each change of colour within one
         for glyphs in self._to_set.values():
+            colour = None
             # A thin sign such as a hyphen fills no pixel, so it never reaches its colour.
-            letters = (glyph for glyph in glyphs if glyph.text.isalnum())
-            for colour, alike in groupby(letters, lambda glyph: glyph.look.colour):
-                colours.append(colour.to_bytes(3))
-                boxes.append(around(glyph.box for glyph in alike))
-        places = self._to_pixels(boxes, depth.shape, 0).tolist()
-        for levels, (left, top, right, bottom) in zip(colours, places, strict=True):
+            for glyph in glyphs:
+                if not glyph.text.isalnum():
+                    continue
+                if glyph.look.colour != colour:
+                    colour = glyph.look.colour
+                    starts.append(len(letters))
+                letters.append(glyph)
+        if not letters:
+            return
+
+        edges = self._glyphs.stack_boxes(letters)
+        corners = (
+            np.minimum.reduceat(edges[:, :2], starts),
+            np.maximum.reduceat(edges[:, 2:], starts),
+        )
+        places = self._to_pixels(np.hstack(corners), depth.shape, 0).tolist()
+        for start, (left, top, right, bottom) in zip(starts, places, strict=True):
             own = depth[top:bottom, left:right]
             if not own.size:
                 raise _NotParted("letter-partly-hidden")
             row, column = divmod(int(own.argmax()), own.shape[1])
+            levels = letters[start].look.colour.to_bytes(3)
             contrast = max(map(abs, map(sub, levels, bare[top + row, left + column].tolist())))
-            if not _PALEST * contrast <= own[row, column] <= _DEEPEST * contrast:
+            if not _PALEST * contrast <= own.item(row, column) <= _DEEPEST * contrast:
                 raise _NotParted("colour-differs")
 
     def _require_same_letters(self) -> None:
@@ -293,7 +314,7 @@ class _PageParts:
         and one that does not show stays in the ground, under whatever covers it.
         """
         glyphs = self._list_glyphs()
-        boxes = self._to_pixels([glyph.box for glyph in glyphs], shape, 0)
+        boxes = self._to_pixels(self._glyphs.stack_boxes(glyphs), shape, 0)
         shared = count_shared(boxes, shape)
         left, top, right, bottom = boxes.T
         inner_area = np.maximum(right - left - 2, 0) * np.maximum(bottom - top - 2, 0)
@@ -311,7 +332,11 @@ class _PageParts:
             self._text_objects[address] for address in self._in_ground & self._text_objects.keys()
         ]
         glyphs = [*self._list_glyphs(), *self._signs_in_ground]
-        self._clear(lost, [glyph.box for glyph in glyphs] + kept)
+        self._clear(lost, self._glyphs.stack_boxes(glyphs))
+        self._clear(lost, kept)
+
+        if not lost.any():
+            return
 
         by_object = defaultdict(list)
         for glyph in self._glyphs.glyphs:
@@ -326,10 +351,10 @@ class _PageParts:
                 self._clear(lost, [box])
             elif letters and box[3] - box[1] < _UNREADABLE:
                 self._clear(lost, [box])
-        for address in spelling:
-            # Only one that begins its string: the place of a later one could tell a name's length.
-            sign = by_object[address][0]
-            [(left, top, right, bottom)] = self._to_pixels([sign.box], lost.shape, 0)
+        # Only a sign that begins its string: the place of a later one could tell a name's length.
+        firsts = [by_object[address][0] for address in spelling]
+        places = self._to_pixels(self._glyphs.stack_boxes(firsts), lost.shape, 0).tolist()
+        for sign, (left, top, right, bottom) in zip(firsts, places, strict=True):
             if lost[top:bottom, left:right].any() and self._is_free_sign(sign):
                 self._signs_in_ground.append(sign)
                 self._clear(lost, [sign.box])
@@ -346,7 +371,7 @@ class _PageParts:
             with_signs[top:bottom, left:right] = whole[top:bottom, left:right]
         return with_signs
 
-    def _clear(self, mask: Mask, boxes: Sequence[Box]) -> None:
+    def _clear(self, mask: Mask, boxes: ArrayLike) -> None:
         for left, top, right, bottom in self._to_pixels(boxes, mask.shape, _FRINGE).tolist():
             mask[top:bottom, left:right] = False
 
