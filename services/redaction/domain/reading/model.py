@@ -122,7 +122,7 @@ class Words(Sequence[Word]):
         if isinstance(at, slice):
             columns = (column[at] for column in self._columns)
             return tuple(map(_make_word, zip(*columns, strict=True)))
-        return Word._make([column[at] for column in self._columns or ((),)])
+        return _make_word([column[at] for column in self._columns or ((),)])
 
     def __eq__(self, other: object) -> bool:
         if isinstance(other, Words):

@@ -199,7 +199,7 @@ def _list_typed(reading: Reading, number: int, dpi: float) -> list[list[str | fl
 
 def describe_word(text: str, word: Word, scale: float) -> list[str | float]:
     """A word as the verifier's evidence has it."""
-    edges = (round(edge * scale, 1) for edge in (word.x0, word.y0, word.x1, word.y1))
+    edges = [round(edge * scale, 1) for edge in (word.x0, word.y0, word.x1, word.y1)]
     return [text[word.start : word.end], *edges, word.line]
 
 

@@ -39,6 +39,7 @@ _FAR = 100_000_000
 _MAX_LINES = 1_000_000
 _MAX_WARNINGS = 64
 _WORD_COLUMNS = 7
+_NUMBERS = frozenset((int, float))
 _BLOCKS = frozenset(BlockKind)
 
 
@@ -56,7 +57,7 @@ def checked_int(untrusted_value: Any, least: int, most: int) -> int:
 
 def checked_number(untrusted_value: Any, least: float, most: float) -> float:
     """A finite number within bounds, or Invalid."""
-    if type(untrusted_value) not in {int, float} or not math.isfinite(untrusted_value):
+    if type(untrusted_value) not in _NUMBERS or not math.isfinite(untrusted_value):
         raise crash("number")
     if not least <= untrusted_value <= most:
         raise crash("number")

@@ -94,6 +94,8 @@ def _list_rows(
     segment: Segment, text: str, runs: TypedWords, substitutes: Sequence[Substitute]
 ) -> Iterator[_Row]:
     for run in (run for word in segment.words for run in runs.get(word.start, ())):
+        if not _ROW.search(text, run.start, run.end):
+            continue
         said, face = text[run.start : run.end].replace("\u00ad", "-"), substitutes[run.font].face
         for row in _ROW.finditer(said):
             # A leader is stretched to its stop, and the words that are glued to it are not.

@@ -11,7 +11,7 @@ from operator import attrgetter
 
 from PIL import Image
 
-from services.redaction.domain.reading.model import Page, Reading
+from services.redaction.domain.reading.model import Page, Reading, Word
 from services.redaction.domain.reading.typed_page import TypedWords
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.pages.built_pages import BuildCache, BuiltPage, hash_inputs
@@ -238,7 +238,10 @@ def _start_at_origins(page: Page, runs: TypedWords, boxes: Sequence[Region]) -> 
         if word.start in runs and not any(box.meets(word) for box in boxes)
     }
     # A reader's note has the box of the word that it is about.
-    words = [word._replace(x0=origins.get((word.line, word.x0), word.x0)) for word in page.words]
+    words = [
+        Word(start, end, origins.get((line, x0), x0), y0, x1, y1, line)
+        for start, end, x0, y0, x1, y1, line in page.words
+    ]
     return replace(page, words=words)
 
 

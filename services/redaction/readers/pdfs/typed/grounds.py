@@ -470,7 +470,7 @@ def _identify(glyph: Glyph) -> Hashable:
 
 def _goes_on(last: Glyph, glyph: Glyph) -> bool:
     """Return whether a glyph follows another closely, on its line and in its look."""
-    if glyph.look != last.look:
+    if glyph.text_object != last.text_object and glyph.look != last.look:
         return False
     is_near = last.x <= glyph.x <= last.box[2] + _APART * glyph.look.size
     return is_near and abs(glyph.base - last.base) <= _SAME_BASE
