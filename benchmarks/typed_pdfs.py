@@ -25,6 +25,8 @@ from benchmarks.speed.report import format_cells
 from services.redaction.domain.register.entries import dump_register
 
 _RUNS = 3
+_FEW_PAGES, _MANY_PAGES = 4, 60
+_REDACT = ("services.cli", "redact", "--jobs", "1", "--audience", "REVIEWER")
 _CHILD_SUBREAPER = 36  # of prctl
 
 
@@ -38,6 +40,32 @@ def measure_command(tree: Path, words: Sequence[str]) -> tuple[float, int]:
             while True:
                 os.wait()
         return cost.seconds, sum(one.stat().st_size for one in Path(out).glob("*.pdf"))
+
+
+def measure_page(tree: Path, short: Sequence[str], long: Sequence[str]) -> float:
+    """Return the CPU seconds of each page that the long command has more than the short one."""
+    (few, _), (many, _) = measure_command(tree, short), measure_command(tree, long)
+    return (many - few) / (_MANY_PAGES - _FEW_PAGES)
+
+
+def measure_prose(earlier: Path, register: Path) -> str:
+    """Return the table of what a page of plain typed prose costs, beside the last release."""
+    pages, commands = Family().write_pages(_MANY_PAGES), []
+    for count in (_FEW_PAGES, _MANY_PAGES):
+        file = register.with_name(f"prose-{count}.pdf")
+        file.write_bytes(_type(pages[:count]).content)
+        commands.append([*_REDACT, "--register", str(register), str(file)])
+    turns = [
+        (measure_page(PROJECT, *commands), measure_page(earlier, *commands)) for _ in range(_RUNS)
+    ]
+    milliseconds = [f"{1000 * median(seconds):.0f} ms" for seconds in zip(*turns, strict=True)]
+    ratio = median(own / old for own, old in turns)
+    return format_cells(
+        [
+            ("CPU", "Lockgate", f"Lockgate {NAME}", "ratio"),
+            ("a page of plain prose", *milliseconds, f"{ratio:.2f}"),
+        ]
+    )
 
 
 def measure_site(family: Family, earlier: Path) -> str:
@@ -67,7 +95,7 @@ def main() -> None:
             files.append(Path(folder, f"{number}.pdf"))
             files[-1].write_bytes(_type(family.write_pages(4), headed=True).content)
         given = ["--register", str(register), *map(str, files)]
-        redact = ["services.cli", "redact", "--jobs", "1", "--audience", "REVIEWER", *given]
+        redact = [*_REDACT, *given]
         earlier = Path(release.unpacked(Path(folder), COMMIT))
         commands = {
             "Lockgate": (PROJECT, redact),
@@ -75,6 +103,7 @@ def main() -> None:
             "Presidio with PyMuPDF": (PROJECT, ["benchmarks.speed.presidio_pdfs", *given]),
         }
         turns = [[measure_command(*one) for one in commands.values()] for _ in range(_RUNS)]
+        prose = "" if sys.argv[1:] else measure_prose(earlier, register)
         sharing = "" if sys.argv[1:] else measure_site(family, earlier)
     cells = [("program", "CPU", "Lockgate's CPU divided by this", "size of the copies")]
     for at, name in enumerate(commands):
@@ -84,7 +113,9 @@ def main() -> None:
     print(table := format_cells(cells))
     if not sys.argv[1:]:
         print(f"Through a site with the name model, for five recipients:\n{sharing}")
+        print(prose)
         write_figures("typed_pdfs", describe_run("typed_pdfs"), table)
+        write_figures("typed_prose", describe_run("typed_pdfs"), prose)
 
 
 if __name__ == "__main__":
