@@ -13,9 +13,11 @@ the canonical ``text`` by half-open character ranges ``[start, end)``:
 """
 
 from array import array
-from collections.abc import Iterable, Iterator, Sequence
+from bisect import bisect_left
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
+from functools import partial
 from typing import Any, NamedTuple, Self, overload
 
 from services.redaction.domain.reading.formatting import UNFORMATTED, Formatting
@@ -78,6 +80,10 @@ class Word(NamedTuple):
     line: int
 
 
+_make_word: Callable[[Iterable[Any]], Word] = partial(tuple.__new__, Word)
+"""As ``Word._make``, at half the cost: it does not count the fields."""
+
+
 class Words(Sequence[Word]):
     """Words that never change, in a sixth of the memory: a long file has hundreds of thousands."""
 
@@ -98,11 +104,15 @@ class Words(Sequence[Word]):
         """Where each word begins and ends in the text, without making the words."""
         return zip(*self._columns[:2], strict=True)
 
+    def count_before(self, place: int) -> int:
+        """Return how many words begin before a place in the text, without making the words."""
+        return bisect_left(self._columns[0], place) if self._columns else 0
+
     def __len__(self) -> int:
         return len(self._columns[0]) if self._columns else 0
 
     def __iter__(self) -> Iterator[Word]:
-        return map(Word._make, zip(*self._columns, strict=True))
+        return map(_make_word, zip(*self._columns, strict=True))
 
     @overload
     def __getitem__(self, at: int) -> Word: ...
@@ -110,8 +120,9 @@ class Words(Sequence[Word]):
     def __getitem__(self, at: slice) -> tuple[Word, ...]: ...
     def __getitem__(self, at: int | slice) -> Word | tuple[Word, ...]:
         if isinstance(at, slice):
-            return tuple(self)[at]
-        return Word._make(column[at] for column in self._columns or ((),))
+            columns = (column[at] for column in self._columns)
+            return tuple(map(_make_word, zip(*columns, strict=True)))
+        return _make_word([column[at] for column in self._columns or ((),)])
 
     def __eq__(self, other: object) -> bool:
         if isinstance(other, Words):

@@ -9,10 +9,9 @@ from dataclasses import replace
 from functools import partial
 from operator import attrgetter
 
-import numpy as np
 from PIL import Image
 
-from services.redaction.domain.reading.model import Page, Reading
+from services.redaction.domain.reading.model import Page, Reading, Word
 from services.redaction.domain.reading.typed_page import TypedWords
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.pages.built_pages import BuildCache, BuiltPage, hash_inputs
@@ -124,7 +123,7 @@ class PageSetter:
         setter = LineSetter(words, self._replacements, key, made)
         for blank in blanks:
             setter.set_blank(blank)
-        setter.set_lines(lines, stops, np.asarray(grey), dpi / 72)
+        setter.set_lines(lines, stops, rules.ground, dpi / 72)
         for region in list_labelled(boxes):
             _label_box(page, region, key, made)
 
@@ -239,7 +238,10 @@ def _start_at_origins(page: Page, runs: TypedWords, boxes: Sequence[Region]) -> 
         if word.start in runs and not any(box.meets(word) for box in boxes)
     }
     # A reader's note has the box of the word that it is about.
-    words = [word._replace(x0=origins.get((word.line, word.x0), word.x0)) for word in page.words]
+    words = [
+        Word(start, end, origins.get((line, x0), x0), y0, x1, y1, line)
+        for start, end, x0, y0, x1, y1, line in page.words
+    ]
     return replace(page, words=words)
 
 
