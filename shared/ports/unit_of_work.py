@@ -5,8 +5,16 @@ them in its ``tables`` module, which maps each to one table.
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 from types import TracebackType
 from typing import Any, Protocol, Self
+
+
+@dataclass(frozen=True, slots=True)
+class StartsWith:
+    """Stands for a value in a query, and matches every text that begins with ``prefix``."""
+
+    prefix: str
 
 
 class UnitOfWork(Protocol):

@@ -12,6 +12,7 @@ from shared.contracts.envelope import from_bytes
 from shared.domain.errors import Conflict, Invalid, Unavailable
 from shared.observe.changes import changes
 from shared.ports.messaging import AlreadyHandled, Units
+from shared.ports.unit_of_work import StartsWith
 from tests.platform_kit import (
     RECORDS,
     START,
@@ -259,6 +260,15 @@ def test_pages_and_tallies(units):
             ("x", 9): 1,
         }
         assert uow.tally(Thing, ("name",), id=("nobody",)) == {}
+
+
+def test_a_prefix_matches_letter_for_letter(units):
+    """Case counts, and no character of it is a wildcard."""
+    names = ["a_.", "a_.1", "a_.\u00e9", "a_", "a_1", "A_.1", "ab.1", "a_/"]
+    put(units, *(thing(id=str(number), name=name) for number, name in enumerate(names)))
+
+    with units() as uow:
+        assert [found.name for found in uow.find(Thing, name=StartsWith("a_."))] == names[:3]
 
 
 def test_texts_are_concatenated_for_each_group(units):

@@ -8,9 +8,12 @@ recognition guessed of its handwriting has segments of its own, which are search
 import hashlib
 import re
 import time
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
+from itertools import batched
+from typing import NamedTuple
 
 from services.storage.domain.citations import PageStarts, note_page_starts
 from services.storage.domain.reader_records import IndexSegment, IndexState, SearchIndex
@@ -28,6 +31,7 @@ PAGE_END = "\f"
 SLICE_SECONDS = 5.0
 _INDEXER = Actor("storage", "index")
 _PAGES_AT_ONCE = 50
+_EDITIONS_AT_ONCE = 20  # so that memory does not grow with a bundle
 _CHARACTERS = 250_000  # four bytes each still fit into a sealed value
 _DIGEST = "search-index-digest"
 _FORM = b"with cells "  # before a finished digest
@@ -46,11 +50,22 @@ def queue(edition: str, case: str, uow: UnitOfWork) -> None:
 
 def forget(edition: str, uow: UnitOfWork) -> None:
     """Delete an edition's index."""
-    for segment in uow.find(IndexSegment, edition=(edition, edition + _GUESSES, edition + _NOTES)):
+    for segment in uow.find(IndexSegment, edition=_list_keys(edition)):
         uow.remove(IndexSegment, segment.id)
     for starts in uow.find(PageStarts, edition=edition):
         uow.remove(PageStarts, starts.id)
     uow.remove(SearchIndex, edition)
+
+
+class IndexedText(NamedTuple):
+    """What is indexed of one edition so far."""
+
+    pages: str
+    """The pages that are done, each followed by ``PAGE_END``."""
+    guesses: list[str]
+    """The guessed words of each of those pages; empty if the edition has none."""
+    notes: list[str]
+    """The wording of each note that a reader wrote into the edition."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,20 +96,24 @@ class Indexer:
 
     def text(self, index: SearchIndex) -> str:
         """The pages that are done, each followed by ``PAGE_END``."""
-        return self._open_segments(index.case, index.id)
+        return next(self.open_texts([index])).pages
 
-    def open_guesses(self, index: SearchIndex) -> list[str]:
-        """The guessed words of each page that is done; empty if the edition has none."""
-        return self._open_segments(index.case, index.id + _GUESSES).split(PAGE_END)[:-1]
+    def open_texts(self, indexes: Sequence[SearchIndex]) -> Iterator[IndexedText]:
+        """Yield what each index holds, in their order."""
+        for batch in batched(indexes, _EDITIONS_AT_ONCE, strict=False):
+            keys = [key for index in batch for key in _list_keys(index.id)]
+            sealed = defaultdict[str, list[bytes]](list)
+            with self.units() as uow:
+                for segment in uow.find(IndexSegment, edition=keys, order_by=("first", "id")):
+                    sealed[segment.edition].append(segment.sealed_text)
+            for index in batch:
+                pages, guesses, notes = (
+                    self._open_segments(index.case, key, sealed[key])
+                    for key in _list_keys(index.id)
+                )
+                yield IndexedText(pages, guesses.split(PAGE_END)[:-1], notes.splitlines())
 
-    def open_notes(self, index: SearchIndex) -> list[str]:
-        """The wording of each note that a reader wrote into the edition."""
-        return self._open_segments(index.case, index.id + _NOTES).splitlines()
-
-    def _open_segments(self, case: str, key: str) -> str:
-        with self.units() as uow:
-            segments = uow.find(IndexSegment, edition=key, order_by=("first", "id"))
-        sealed = [one.sealed_text for one in segments]
+    def _open_segments(self, case: str, key: str, sealed: Sequence[bytes]) -> str:
         opened = self.vault.open_values(case, _purpose(key), sealed) if sealed else []
         return b"".join(opened).decode()
 
@@ -212,6 +231,11 @@ def _keep_cells(text: str) -> str:
     lines = [line if "\t" in line else re.sub("^ | (?= )", "\2", line) for line in lines]
     marked = (f"\0 {line} \0".replace("\t", " \1 ") if "\t" in line else line for line in lines)
     return " ".join(word for line in marked for word in line.split())
+
+
+def _list_keys(edition: str) -> tuple[str, str, str]:
+    """Return what the segments of an edition's pages, guesses and notes are kept under."""
+    return edition, edition + _GUESSES, edition + _NOTES
 
 
 def _purpose(key: str) -> str:

@@ -180,11 +180,10 @@ class Desk:
         return view if view.release.recipient_key else self._add_own_titles(view)
 
     def _add_own_titles(self, view: ReleaseView) -> ReleaseView:
-        ports = self.units, self.vault
         return replace(
             view,
-            open_titles=cache(partial(open_titles, view, *ports)),
-            open_order=cache(partial(open_order, view, *ports)),
+            open_titles=cache(partial(open_titles, view, self.vault)),
+            open_order=cache(partial(open_order, view, self.vault)),
         )
 
     def _add_pages(self, view: ReleaseView) -> ReleaseView:
@@ -338,9 +337,9 @@ class Desk:
 
         indexer.work(self.read(find).values(), SLICE_SECONDS)
         indexes = self.read(find)
-        texts = [
-            (one, indexer.text(indexes[one.edition])) for one in items if one.edition in indexes
-        ]
+        indexed = [item for item in items if item.edition in indexes]
+        opened = indexer.open_texts([indexes[item.edition] for item in indexed])
+        texts = [(item, text.pages) for item, text in zip(indexed, opened, strict=True)]
         labels = label_key.list_labels(view, texts)
         done = {key for key, one in indexes.items() if one.state is IndexState.DONE}
         unread = [one for one in items if one.edition not in done]

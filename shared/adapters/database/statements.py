@@ -25,15 +25,17 @@ from sqlalchemy import (
 from sqlalchemy.dialects import postgresql, sqlite
 
 from shared.adapters.tables import RecordTable
+from shared.ports.unit_of_work import StartsWith
 
 KEY = "lockgate_key"
 REVISION = "lockgate_revision"
 _LIMIT = "lockgate_limit"
 _SKIP = "lockgate_skip"
 _SHAPES = 1024
+_LAST_CHARACTER = "char(1114111)"
 
 Shape = tuple[tuple[str, str], ...]
-"""Which columns are matched, and how: ``is`` nothing, ``in`` several values, or ``equals`` one."""
+"""Which columns are matched, and how: ``is`` nothing, ``in`` several, ``starts`` or ``equals``."""
 
 
 def _insert_for(dialect: str) -> Any:
@@ -200,6 +202,9 @@ def _shape(table: RecordTable, equals: Mapping[str, Any]) -> tuple[Shape, dict[s
         if isinstance(value, (tuple, list, set, frozenset)):
             shape.append((name, "in"))
             values[name] = [table.value(name, item) for item in value]
+        elif isinstance(value, StartsWith):
+            shape.append((name, "starts"))
+            values[name] = table.value(name, value.prefix)
         elif value is None:
             table.value(name, value)
             shape.append((name, "is"))
@@ -220,6 +225,11 @@ def _where(table: Table, shape: Shape, dialect: str) -> list[Any]:
             found.append(column == any_(bindparam(name, type_=ARRAY(column.type))))
         elif how == "in":
             found.append(column.in_(bindparam(name, expanding=True)))
+        elif how == "starts" and dialect == "postgresql":  # where a range would follow the locale
+            found.append(func.starts_with(column, bindparam(name, type_=column.type)))
+        elif how == "starts":  # SQLite's LIKE ignores case, and uses no index
+            prefix = bindparam(name, type_=column.type)
+            found.append(column.between(prefix, prefix.concat(literal_column(_LAST_CHARACTER))))
         else:
             found.append(column == bindparam(name))
     return found

@@ -7,6 +7,7 @@ services open for their own work counts only if it is asked for.
 
 import csv
 import io
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime
@@ -14,7 +15,7 @@ from typing import Any
 
 from services.storage.domain.records import LogLeaf, StoredObject
 from services.storage.handlers.audit.logbook import Line, harmless, line_of
-from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.unit_of_work import StartsWith, UnitOfWork
 from shared.web.access.projection import MembershipFact
 from shared.web.titles import titles_of
 
@@ -52,19 +53,20 @@ class Sought:
 
 def documents_of(case: str, *, uow: UnitOfWork) -> list[str]:
     """The documents of a case, in the order in which they came."""
-    objects = uow.find(StoredObject, case=case, order_by="created_at")
-    return list(dict.fromkeys(root_of(one.document) for one in objects if one.kind == ORIGINAL))
+    originals = uow.find(StoredObject, case=case, kind=ORIGINAL, order_by="created_at")
+    return list(dict.fromkeys(root_of(original.document) for original in originals))
 
 
 def documents_called(case: str, *, uow: UnitOfWork) -> dict[str, str]:
     """The same with their names; those that share a reference are told apart by version."""
     documents = documents_of(case, uow=uow)
     titles = titles_of(documents, uow)
-    called = {}
+    versions = Counter(titles[document].reference for document in documents)
+    called, so_far = {}, Counter[str]()
     for number, document in enumerate(documents, start=1):
         title = titles[document]
-        alike = [one for one in documents if titles[one].reference == title.reference]
-        version = f", version {alike.index(document) + 1}" if len(alike) > 1 else ""
+        so_far[title.reference] += 1
+        version = f", version {so_far[title.reference]}" if versions[title.reference] > 1 else ""
         called[document] = title.called + version if title.reference else f"Document {number}"
     return called
 
@@ -83,21 +85,21 @@ def root_of(document: str) -> str:
 
 def who_saw(sought: Sought, *, uow: UnitOfWork) -> list[Line]:
     """Every opening that is sought, newest first."""
-    objects = uow.find(StoredObject, case=sought.case)
-    names = sorted({one.document for one in objects if root_of(one.document) == sought.document})
-    if not names:
-        return []
+    parts = uow.tally(
+        StoredObject, ("document",), case=sought.case, document=StartsWith(f"{sought.document}.")
+    )
     person: dict[str, Any] = {"actor": sought.person} if sought.person else {}
+    # Asked without the case, so that the index of documents is used.
     found = uow.find(
         LogLeaf,
-        case=sought.case,
-        document=names,
+        document=[sought.document, *(part for (part,) in parts)],
         entry_kind=OPENED,
         order_by="id",
         descending=True,
         **person,
     )
-    return [line for line in map(line_of, found) if _counts(line, sought)]
+    lines = (line_of(leaf) for leaf in found if leaf.case == sought.case)
+    return [line for line in lines if _counts(line, sought)]
 
 
 def _counts(line: Line, sought: Sought) -> bool:

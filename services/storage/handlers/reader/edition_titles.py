@@ -35,21 +35,21 @@ def copy_entry(case: str, edition_object: str, vault: Vault) -> CopiedEntry:
     return CopiedEntry()
 
 
-def open_titles(view: ReleaseView, units: UnitOfWorkFactory, vault: Vault) -> dict[str, str]:
+def open_titles(view: ReleaseView, vault: Vault) -> dict[str, str]:
     """By edition, the titles of a release's files. They are for its recipient alone."""
-    sealed = {one.id: one.sealed_title for one in _find_editions(view, units) if one.sealed_title}
+    sealed = {one.id: one.sealed_title for one in _list_editions(view) if one.sealed_title}
     return _open_all(view.release.case, _PURPOSE, sealed, vault)
 
 
-def open_order(view: ReleaseView, units: UnitOfWorkFactory, vault: Vault) -> dict[str, str]:
+def open_order(view: ReleaseView, vault: Vault) -> dict[str, str]:
     """By edition, the ``ContentsEntry.order`` of those of a release's files that have one."""
-    sealed = {one.id: one.sealed_order for one in _find_editions(view, units) if one.sealed_order}
+    sealed = {one.id: one.sealed_order for one in _list_editions(view) if one.sealed_order}
     return _open_all(view.release.case, _ORDER, sealed, vault)
 
 
 def load_original_pages(view: ReleaseView, units: UnitOfWorkFactory) -> dict[str, OriginalPages]:
     """By edition, how each of a release's files is cited."""
-    editions = _find_editions(view, units)
+    editions = _list_editions(view)
     noted: dict[str, list[PageStarts]] = {one.id: [] for one in editions}
     with units() as uow:
         for batch in uow.find(PageStarts, edition=[one.id for one in editions if one.typeset]):
@@ -60,9 +60,8 @@ def load_original_pages(view: ReleaseView, units: UnitOfWorkFactory) -> dict[str
     }
 
 
-def _find_editions(view: ReleaseView, units: UnitOfWorkFactory) -> list[EditionFact]:
-    with units() as uow:
-        return uow.find(EditionFact, id=[one.edition for one in view.items])
+def _list_editions(view: ReleaseView) -> list[EditionFact]:
+    return [view.editions[item.edition] for item in view.items if item.edition in view.editions]
 
 
 def _open_all(case: str, purpose: str, sealed: dict[str, bytes], vault: Vault) -> dict[str, str]:

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from services.storage.domain.citations import OriginalPages
+from services.storage.domain.reader_records import QuestionFact
 from services.storage.domain.records import (
     CaseFact,
     CaseKey,
@@ -76,6 +77,8 @@ class ReleaseView:
     """The editions that answer a subject access request, if it is without ``downloads``."""
     file_numbers: Mapping[str, int] = field(default_factory=dict)
     """By item, its number among its document's files."""
+    editions: Mapping[str, EditionFact] = field(default_factory=dict, compare=False)
+    """By id, what storage knows of the editions of its files."""
 
     def may_download(self, item: ReleaseItem) -> bool:
         """Return whether downloads are allowed, or the recipient has a right to keep this file."""
@@ -209,10 +212,12 @@ def releases_of_person(person: str, *, uow: UnitOfWork, clock: Clock) -> list[Re
     return [_view(release, uow, clock.now()) for release in found]
 
 
-def releases_of_case(case: str, *, uow: UnitOfWork, clock: Clock) -> list[ReleaseView]:
+def releases_of_case(
+    case: str, *, uow: UnitOfWork, clock: Clock, only: Only = None
+) -> list[ReleaseView]:
     """Every release of a case, newest first."""
     found = uow.find(Release, case=case, order_by="opened_at", descending=True)
-    return [_view(release, uow, clock.now()) for release in found]
+    return [_view(release, uow, clock.now(), only) for release in found]
 
 
 def release_view(
@@ -247,6 +252,20 @@ def own_release(
     if not is_recipient(subject, view.release):
         raise Refused("not-found", "There is nothing here that you may see.", hidden=True)
     return view
+
+
+def list_files_beside(item_id: str, person: str, uow: UnitOfWork) -> tuple[str, ...]:
+    """Return the ids of the files that showing one page of an item needs, or none if it is unknown.
+
+    A document's files are numbered and paused together, and a marked passage links to the
+    documents that answer its reader's questions.
+    """
+    for item in uow.find(ReleaseItem, id=item_id):
+        questions = uow.find(QuestionFact, case=item.case, person=person)
+        documents = {item.document, *(question.answer for question in questions)}
+        files = uow.find(ReleaseItem, document=documents)
+        return tuple(file.id for file in files if file.release == item.release)
+    return ()
 
 
 def is_recipient(subject: Subject, release: Release) -> bool:
@@ -301,6 +320,7 @@ def _view(release: Release, uow: UnitOfWork, now: datetime, only: Only = None) -
         paused_items=tuple(paused_items),
         answers=answers,
         file_numbers=file_numbers,
+        editions=facts,
     )
 
 

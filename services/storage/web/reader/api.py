@@ -7,7 +7,7 @@ from marshmallow import Schema, fields, validate
 from services.storage.domain.search import LONGEST as LONGEST_SEARCH
 from services.storage.domain.search import Query
 from services.storage.web.reader.notes import Note, Notes
-from services.storage.web.reader.reading import Found, Reader, open_to
+from services.storage.web.reader.reading import Found, Reader, open_for_page
 from shared.domain.access.policy import Action
 from shared.domain.document_names import title_of
 from shared.web.access.guard import guarded, subject
@@ -177,7 +177,7 @@ def add(api: Any, reader: Reader) -> None:
     @api.response(200, ReleasedPageSchema)
     def read_page(release: str, item: str, page: int) -> dict[str, Any]:
         """One page as text. The opening of that page is put on record first."""
-        view, file = open_to(desk, release, item, subject())
+        view, file = open_for_page(desk, release, item, subject())
         read = reader.page(view, file, page, words=False)
         return {
             "number": page,
@@ -202,7 +202,7 @@ def add(api: Any, reader: Reader) -> None:
     @api.response(204)
     def keep_place(sent: dict[str, Any], release: str) -> None:
         """Remember where you stopped reading."""
-        view, file = open_to(desk, release, sent["item"], subject())
+        view, file = open_for_page(desk, release, sent["item"], subject())
         reader.keep_place(view, file, sent["page"], sent["passage"])
 
     _add_key(api, reader, own)

@@ -18,7 +18,14 @@ from services.storage.web.reader.api import BundleSearchSchema, PageNoteSchema
 from services.storage.web.reader.notes import Notes
 from services.storage.web.reader.passages import Passages
 from services.storage.web.reader.passages_api import NewPassageSchema, PassageNoteSchema
-from services.storage.web.reader.reading import HITS_AT_ONCE, Found, Reader, highlights, open_to
+from services.storage.web.reader.reading import (
+    HITS_AT_ONCE,
+    Found,
+    Reader,
+    highlights,
+    open_for_page,
+    open_to,
+)
 from services.storage.web.reader.reviewer_names import list_named_labels, show_names
 from shared.domain.access.policy import Action
 from shared.domain.errors import Invalid
@@ -127,7 +134,7 @@ def _add_bundle(pages: Blueprint, reader: Reader, own: Guard) -> None:
     @own
     def name_for_label(release: str, item: str, page: int) -> str:
         """Say who a label on this page stands for, if the reviewer was given that name."""
-        view, file = open_to(desk, release, item, subject())
+        view, file = open_for_page(desk, release, item, subject())
         label = request.args.get("label", "")
         on_page = list_bracketed(reader.page(view, file, page, words=False).text)
         asked = [label] if label in on_page else []
@@ -171,13 +178,13 @@ def _add_document(pages: Blueprint, reader: Reader, own: Guard) -> None:
     @own
     def sheet(release: str, item: str, page: int) -> str:
         """One page alone, for the script to add to those on the screen."""
-        viewing = Viewing.asked(*open_to(desk, release, item, subject()))
+        viewing = Viewing.asked(*open_for_page(desk, release, item, subject()))
         return _render("_sheet", viewing.view, **_sheet(reader, viewing, page))
 
     @pages.get("/bundles/<release>/read/<item>/pages/<int:page>.png")
     @own
     def picture(release: str, item: str, page: int) -> Response:
-        view, file = open_to(desk, release, item, subject())
+        view, file = open_for_page(desk, release, item, subject())
         return Response(reader.picture(view, file, page), mimetype="image/png")
 
 

@@ -7,7 +7,7 @@ from marshmallow import Schema, fields, validate
 
 from services.storage.handlers.reader.reading import ReleaseView
 from services.storage.web.reader.passages import Passage, Passages
-from services.storage.web.reader.reading import Reader, open_to
+from services.storage.web.reader.reading import Reader, open_for_page
 from shared.domain.access.policy import Action
 from shared.web.access.guard import guarded, subject
 
@@ -82,7 +82,7 @@ def add(api: Any, reader: Reader) -> None:
     @api.response(201, MarkedPassageSchema)
     def mark_passage(sent: dict[str, Any], release: str, item: str, page: int) -> dict[str, Any]:
         """Mark a passage. Case, accents and spaces in ``quotation`` do not count."""
-        view, file = open_to(desk, release, item, subject())
+        view, file = open_for_page(desk, release, item, subject())
         made = passages.mark(view, file, page, sent["quotation"], sent["text"], sent["near"])
         return describe(view, made)
 

@@ -16,8 +16,12 @@ from services.storage.domain.records import ItemState, ReleaseItem
 from services.storage.domain.search import Piece, Query, citation_in
 from services.storage.handlers import search_index
 from services.storage.handlers.reader.label_key import Label, blank_example, list_labels
-from services.storage.handlers.reader.reading import ReleaseView, edition_context
-from services.storage.handlers.search_index import PAGE_END, Indexer
+from services.storage.handlers.reader.reading import (
+    ReleaseView,
+    edition_context,
+    list_files_beside,
+)
+from services.storage.handlers.search_index import PAGE_END, IndexedText, Indexer
 from services.storage.sealing import objects
 from services.storage.web.desk import Desk
 from shared.domain.access.policy import Subject
@@ -165,9 +169,8 @@ class Reader:
             return Found()
         indexes, hits, total = self._ready(view), [], 0
         by_item: Counter[str] = Counter()
-        for item, index in (one for one in indexes if one[1].done):
-            text, guesses = self._indexer.text(index), self._indexer.open_guesses(index)
-            pages, own = text.split(PAGE_END), query.passing_over(self._indexer.open_notes(index))
+        for item, (text, guesses, notes) in self._texts(indexes):
+            pages, own = text.split(PAGE_END), query.passing_over(notes)
             for number, plain in enumerate(fold_case(blank_example(text)).split(PAGE_END), start=1):
                 typed = own.finds(plain)
                 guess = guesses[number - 1] if not typed and number <= len(guesses) else ""
@@ -187,7 +190,8 @@ class Reader:
     def labels(self, view: ReleaseView) -> tuple[list[Label], list[ReleaseItem]]:
         """The labels in the bundle by name and number, and the items that were not all read."""
         indexes = self._ready(view)
-        return list_labels(view, self._texts(indexes)), _unsearched(view, indexes)
+        texts = ((item, text.pages) for item, text in self._texts(indexes))
+        return list_labels(view, texts), _unsearched(view, indexes)
 
     def _record(self, view: ReleaseView, hits: Sequence[Hit]) -> None:
         def work(uow: UnitOfWork) -> None:
@@ -222,9 +226,11 @@ class Reader:
 
     def _texts(
         self, indexes: Sequence[tuple[ReleaseItem, SearchIndex]]
-    ) -> Iterator[tuple[ReleaseItem, str]]:
-        """One file at a time, so that memory does not grow with the bundle."""
-        return ((item, self._indexer.text(index)) for item, index in indexes if index.done)
+    ) -> Iterator[tuple[ReleaseItem, IndexedText]]:
+        """Yield the files of which some pages are indexed, each with its text."""
+        begun = {item: index for item, index in indexes if index.done}
+        if begun:
+            yield from zip(begun, self._indexer.open_texts([*begun.values()]), strict=True)
 
     def _indexes(
         self, view: ReleaseView, *only: ReleaseItem
@@ -268,6 +274,15 @@ class Reader:
 def open_to(desk: Desk, release: str, item: str, who: Subject) -> tuple[ReleaseView, ReleaseItem]:
     """A release and one of its files, if ``who`` may read them now."""
     view = desk.readable(release, who)
+    return view, view.item(item)
+
+
+def open_for_page(
+    desk: Desk, release: str, item: str, who: Subject
+) -> tuple[ReleaseView, ReleaseItem]:
+    """As ``open_to``, but the view has only the files that a page without the contents needs."""
+    files = desk.read(lambda uow: list_files_beside(item, who.person, uow))
+    view = desk.readable(release, who, only=files)
     return view, view.item(item)
 
 

@@ -43,10 +43,13 @@ def list_access(
 def list_shared(
     units: UnitOfWorkFactory, clock: Clock, case: str, document: str
 ) -> list[ReleaseView]:
-    """Return the access of everybody who was ever given a copy of a document, withdrawn or not."""
+    """Return the access of everybody who was ever given a copy of a document, withdrawn or not.
+
+    The views have no files.
+    """
     with units() as uow:
         releases = {item.release for item in uow.find(ReleaseItem, case=case, document=document)}
-        views = releases_of_case(case, uow=uow, clock=clock)
+        views = releases_of_case(case, uow=uow, clock=clock, only=())
     return [view for view in views if view.release.id in releases]
 
 
