@@ -1,5 +1,6 @@
 """Documents as lists show them, with what redaction reports about each."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -158,10 +159,14 @@ def shown_documents(
     names = desk.open_texts(documents[0].case, FILE_NAME, sealed) if file_names else [""] * len(ids)
     progress = {one.id: one for one in uow.find(DocumentProgress, id=ids)}
     agencies = desk.staff.agency_names({one.agency for one in documents}, uow)
-    proved = uow.find(EditionNote, document=ids, state=EditionState.PROVED, order_by="audience")
+    proved = defaultdict[str, list[EditionNote]](list)
+    for note in uow.find(EditionNote, document=ids, state=EditionState.PROVED, order_by="audience"):
+        proved[note.document].append(note)
     called = {key: one.called for key, one in names_of(ids, uow).items()}
     released = _released(documents[0].case, uow, desk) if proved else set()
-    twins = list_twins(documents, uow)
+    twins = defaultdict[str, list[Twin]](list)
+    for twin in list_twins(documents, uow):
+        twins[twin.document.id].append(twin)
     sent_before_as = _find_sent_before(documents, uow)
     return tuple(
         ShownDocument(
@@ -170,10 +175,10 @@ def shown_documents(
             name=name,
             stage=progress[one.id].stage if one.id in progress else WorkStage.WAITING,
             progress=progress.get(one.id),
-            audiences=_audiences(note for note in proved if note.document == one.id),
+            audiences=_audiences(proved[one.id]),
             called=called.get(one.id, "Document"),
-            shared=_kinds(n for n in proved if n.document == one.id and n.audience in released),
-            twins=tuple(twin for twin in twins if twin.document.id == one.id),
+            shared=_kinds(note for note in proved[one.id] if note.audience in released),
+            twins=tuple(twins[one.id]),
             sent_before_as=sent_before_as.get(one.id, ""),
         )
         for one, name in zip(documents, names, strict=True)
