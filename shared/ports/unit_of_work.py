@@ -51,6 +51,7 @@ class UnitOfWork(Protocol):
     def find[T](
         self,
         kind: type[T],
+        /,
         *,
         order_by: str | Sequence[str] = "",
         descending: bool = False,

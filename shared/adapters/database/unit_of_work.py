@@ -267,6 +267,7 @@ class SqlUnitOfWork:
     def find[T](
         self,
         kind: type[T],
+        /,
         *,
         order_by: str | Sequence[str] = "",
         descending: bool = False,

@@ -85,6 +85,8 @@ def root_of(document: str) -> str:
 
 def who_saw(sought: Sought, *, uow: UnitOfWork) -> list[Line]:
     """Every opening that is sought, newest first."""
+    if root_of(sought.document) != sought.document:
+        return []  # A part is asked about through its document.
     parts = uow.tally(
         StoredObject, ("document",), case=sought.case, document=StartsWith(f"{sought.document}.")
     )

@@ -51,7 +51,8 @@ def show_names(
 
 def list_looks(desk: Desk, release: Release) -> list[Line]:
     """Return the log's entries for each time that the recipient looked at names, newest first."""
-    lines = desk.ask(Question(case=release.case, actor=release.person, kind=_NAMES_SHOWN))
+    # Asked without the case, so that the index of actors is used.
+    lines = desk.ask(Question(actor=release.person, kind=_NAMES_SHOWN))
     return [line for line in lines if line.facts["release"] == release.id]
 
 
