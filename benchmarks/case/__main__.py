@@ -1,6 +1,6 @@
 """Plays the case on this source and on the last release, and writes its figures to the page.
 
-python -m benchmarks.case [--quick] [--figures FILE] [--out FILE]
+python -m benchmarks.case [--quick] [--figures FILE] [--out FILE] [--keep FOLDER]
 """
 
 import argparse
@@ -11,6 +11,7 @@ import tempfile
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+from benchmarks.case.finished import format_seconds, time_finished_case
 from benchmarks.case.floor import measure_floor
 from benchmarks.case.measure import WAIT, make_case, measure_case
 from benchmarks.case.papers import LOT_PAGES
@@ -66,12 +67,18 @@ def list_slowest_requests(own: Figures, tenth: Figures) -> Iterator[Row]:
         yield Row(f"`{name.removeprefix(WAIT)}`", f"{own[name]:.1f} s", beside, ratio)
 
 
+def _time_kept(data: Path) -> Figures:
+    """Time a finished case. A run that goes on from kept figures may no longer have its folder."""
+    return time_finished_case(data) if data.exists() else {}
+
+
 def main() -> int:
     """Measures, prints the table and writes the figures."""
     parser = argparse.ArgumentParser(description="A whole case through the service.")
     parser.add_argument("--quick", action="store_true", help="without the case of 2,000 pages")
     parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
     parser.add_argument("--figures", type=Path, help="a JSON file to keep and go on from")
+    parser.add_argument("--keep", type=Path, help="where to keep the data folders small and large")
     options = parser.parse_args()
     if why := release.lacks(COMMIT) or (
         "" if shutil.which("tesseract") else "tesseract is not installed"
@@ -92,19 +99,28 @@ def main() -> int:
     run = found.setdefault("run", describe_run("case", quick=options.quick))
     register, papers = make_case(1, faxes=True)
     floor = measure("floor", lambda: measure_floor(papers))
-    own = measure("own", lambda: measure_case(PROJECT, register, papers))
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory(prefix="lockgate-case-") as temporary:
+        scratch = Path(temporary)
+        folder = options.keep.resolve() if options.keep else scratch
+        own = measure("own", lambda: measure_case(PROJECT, folder / "small", register, papers))
+        waits = {f"{LOT_PAGES} pages": measure("own waits", lambda: _time_kept(folder / "small"))}
         old = measure(
             NAME,
-            lambda: measure_case(Path(release.unpacked(Path(folder), COMMIT)), register, papers),
+            lambda: measure_case(
+                Path(release.unpacked(scratch, COMMIT)), scratch / "release", register, papers
+            ),
         )
-    lines = table([*list_costs(own, old), *list_ratios(own, "the floor", floor)])
-    paragraphs = [run, lines]
-    if not options.quick:
-        large = measure("large", lambda: measure_case(PROJECT, *make_case(_LOTS, faxes=True)))
-        paragraphs.append(describe_large(large, own))
-    print(*paragraphs, sep="\n\n")
+        paragraphs = [run, table([*list_costs(own, old), *list_ratios(own, "the floor", floor)])]
+        if not options.quick:
+            data = folder / "large"
+            large = measure(
+                "large", lambda: measure_case(PROJECT, data, *make_case(_LOTS, faxes=True))
+            )
+            paragraphs.append(describe_large(large, own))
+            waits[f"{_LOTS * LOT_PAGES:,} pages"] = measure("large waits", lambda: _time_kept(data))
+    print(*paragraphs, format_seconds(waits), sep="\n\n")
     write_figures("case", *paragraphs, page=options.out)
+    write_figures("case_waits", run, format_seconds(waits), page=options.out)
     return 0
 
 

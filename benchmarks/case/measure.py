@@ -37,12 +37,15 @@ def make_case(
     return family.register, [paper for lot in range(lots) for paper in make(family, lot)]
 
 
-def measure_case(tree: Path, register: Register, papers: Sequence[Paper]) -> dict[str, float]:
-    """Play the case on the source in ``tree``, with its name model if it has one.
+def measure_case(
+    tree: Path, data: Path, register: Register, papers: Sequence[Paper]
+) -> dict[str, float]:
+    """Play the case in the new folder ``data``, on the source in ``tree`` with its name model.
 
     CPU and memory are of all its processes. CPU ``after`` submission counts until all is idle.
     """
-    with _serve(tree, model=True) as settings:
+    data.mkdir(parents=True, mode=0o700)
+    with serve_folder(tree, data, model=True) as settings:
         review = _open_review(settings, register)
         with _watch_memory() as held:
             before = _count_served()
@@ -146,6 +149,16 @@ def wait_until_idle() -> None:
         time.sleep(_IDLE_SECONDS)
 
 
+def make_environment(tree: Path, data: Path, *, model: bool = False) -> dict[str, str]:
+    """Return the variables for the source in ``tree``, without this shell's own settings."""
+    return {
+        **{name: value for name, value in os.environ.items() if "LOCKGATE_" not in name},
+        "LOCKGATE_DATA_DIR": str(data),
+        "PYTHONPATH": str(tree),
+        **(choose_model(tree) if model else choose_rules_alone(tree)),
+    }
+
+
 @contextmanager
 def serve_folder(
     tree: Path, data: Path, *arguments: str, model: bool = False
@@ -156,13 +169,7 @@ def serve_folder(
     """
     port = free_port()
     settings = replace(load_settings(), data_dir=data, base_url=f"http://127.0.0.1:{port}")
-    environment = {
-        **{name: value for name, value in os.environ.items() if "LOCKGATE_" not in name},
-        "LOCKGATE_DATA_DIR": str(data),
-        "LOCKGATE_PORT": str(port),
-        "PYTHONPATH": str(tree),
-        **(choose_model(tree) if model else choose_rules_alone(tree)),
-    }
+    environment = make_environment(tree, data, model=model) | {"LOCKGATE_PORT": str(port)}
     command = [sys.executable, "-P", server.__file__, *arguments]
     process = subprocess.Popen(command, cwd=tree, env=environment, stdin=subprocess.DEVNULL)
     try:
