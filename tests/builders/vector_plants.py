@@ -351,7 +351,7 @@ FILES: dict[str, SourceFile] = {
     "pattern.pdf": SourceFile(pdfs.pattern, "flow.zip"),
     "pattern-page.pdf": SourceFile(pdfs.pattern_on_page),
     "mask.pdf": SourceFile(pdfs.soft_mask, "flow.zip"),
-    "type3.pdf": SourceFile(pdfs.type3, ends="verifier-found", others=_TEXT),
+    "type3.pdf": SourceFile(pdfs.type3, others=_TEXT),
     "outlined.pdf": SourceFile(pdfs.outlined, "flow.zip"),
     "unseen.pdf": SourceFile(pdfs.unseen, "pages.zip"),
     "scan.pdf": SourceFile(pdfs.scan_with_layer),
