@@ -20,6 +20,7 @@ from services.redaction.handlers.approving.board.work_queue import (
     find_assignments,
     list_case_work,
     list_work,
+    list_work_on,
 )
 from services.redaction.handlers.documents.copies.withdrawals import LIVE, withdraw_edition
 from services.redaction.handlers.documents.recipients.choices import (
@@ -87,9 +88,11 @@ def choose_recipients(
     return also holds for later ones. Raises Invalid ``review-missing``, or ``audience-unknown``
     for somebody who can get none of them; Conflict ``review-closed``.
     """
-    before = list_case_work(case, uow)
+    # What is said of a professional may be proposed for other documents too, but not of a relative.
+    is_local = len(documents) == 1 and set(PROFESSIONALS).isdisjoint(audiences)
+    before = list_work_on(case, documents, uow) if is_local else list_case_work(case, uow)
     reviews = _select([one.review for one in before], documents)
-    recipients = CaseRecipients(case, uow)
+    recipients = CaseRecipients(case, uow, document=reviews[0].id if is_local else "")
     pairs = {
         whom: [one.id for one in reviews if not give or recipients.is_offered(one.id, whom)]
         for whom in sort_audiences(audiences)

@@ -12,6 +12,7 @@ from services.redaction.handlers.approving.board.work_queue import (
     STAGE_OF,
     Work,
     list_case_work,
+    list_work_on,
     work_on,
 )
 from services.redaction.handlers.documents.copies.withdrawals import announce_submitted
@@ -34,7 +35,7 @@ def announce_sent_back(review: Review, uow: UnitOfWork) -> None:
 
 
 def announce_newly_waiting(case: str, before: Sequence[Work], uow: UnitOfWork) -> None:
-    """Tell intake which documents began or ceased to wait for somebody since ``before``.
+    """Tell intake which documents of ``before`` began or ceased to wait for somebody since.
 
     That is a second reader, or an officer who is to redact one or choose passages. If any began
     to, those people are told too, once.
@@ -43,7 +44,7 @@ def announce_newly_waiting(case: str, before: Sequence[Work], uow: UnitOfWork) -
     were_to_choose = {work.review.id: set(work.awaiting_choice) for work in before}
     were_needed = {work.review.id for work in before if work.is_needed}
     for_approvers, for_officers = [], []
-    for work in list_case_work(case, uow):
+    for work in list_work_on(case, [work.review.id for work in before], uow):
         was_needed = work.review.id in were_needed
         if work.is_needed != was_needed:
             announce_needed(work.review, uow, needed=work.is_needed)

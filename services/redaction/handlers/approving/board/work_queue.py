@@ -4,7 +4,7 @@ Any number of documents costs the same number of queries.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -239,6 +239,13 @@ def _list_questioned(reviews: Sequence[Review], uow: UnitOfWork) -> set[str]:
 def list_case_work(case: str, uow: UnitOfWork) -> list[Work]:
     """Where every document of a case stands, in order of arrival."""
     return list_work(uow.find(Review, case=case, order_by="number"), CaseRecipients(case, uow), uow)
+
+
+def list_work_on(case: str, documents: Collection[str], uow: UnitOfWork) -> list[Work]:
+    """Where these documents of a case stand, in order of arrival. One alone loads no other."""
+    reviews = uow.find(Review, case=case, id=tuple(documents), order_by="number")
+    only = reviews[0].id if len(reviews) == 1 else ""
+    return list_work(reviews, CaseRecipients(case, uow, document=only), uow)
 
 
 def work_on(review: Review, uow: UnitOfWork) -> Work:

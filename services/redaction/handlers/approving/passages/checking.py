@@ -20,7 +20,7 @@ from services.redaction.handlers.approving.board.allocation import choose_recipi
 from services.redaction.handlers.approving.board.waiting_work import (
     announce_newly_waiting,
 )
-from services.redaction.handlers.approving.board.work_queue import list_case_work
+from services.redaction.handlers.approving.board.work_queue import list_work_on
 from services.redaction.handlers.approving.passages.choosing import (
     Changes,
     choose,
@@ -318,7 +318,7 @@ def send_back(changes: Changes, note: str) -> None:
         raise Invalid("note-too-long", f"Shorten the note to {MAX_NOTE:,} characters or fewer")
     record, uow = changes.record, changes.uow
     case = record.review.case
-    before = list_case_work(case, uow)
+    before = list_work_on(case, [record.review.id], uow)
     sent_back = replace(
         record.selection,
         state=SelectionState.CHOOSING,

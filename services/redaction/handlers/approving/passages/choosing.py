@@ -21,7 +21,10 @@ from services.redaction.domain.withholding.withheld import LEFT_OUT
 from services.redaction.handlers.approving.board.allocation import choose_recipients
 from services.redaction.handlers.approving.board.told_work import tell_intake
 from services.redaction.handlers.approving.board.waiting_work import announce_newly_waiting
-from services.redaction.handlers.approving.board.work_queue import list_case_work, work_on
+from services.redaction.handlers.approving.board.work_queue import (
+    list_work_on,
+    work_on,
+)
 from services.redaction.handlers.approving.passages.relatives_copies import gather_approved
 from services.redaction.handlers.approving.passages.relatives_record import (
     PassageState,
@@ -179,7 +182,7 @@ class Changes:
             sealed_note=b"",
         )
         review, audience = record.review, str(record.audience)
-        before = list_case_work(review.case, uow)
+        before = list_work_on(review.case, [review.id], uow)
         self.store(submitted)
         is_for_her = record.for_request or has_anything_shown(record)
         if is_for_her == (audience in list_chosen(review, uow)):
