@@ -94,6 +94,16 @@ class UnitOfWork(Protocol):
         """
         ...
 
+    def save_after_commit(self, record: object, *fields: str) -> None:
+        """Write only these fields of a stored record, by themselves, once the unit has committed.
+
+        For what many people write all the time and where the last writer may win, such as a last
+        use. Written with ``save``, neighbouring rows would undo each other's units on PostgreSQL.
+        The other fields and the revision stay as they are by then, and a record that has gone stays
+        gone. If the write fails, ``commit`` raises although the rest of the unit stands.
+        """
+        ...
+
     def remove[T](self, kind: type[T], key: str) -> None:
         """Delete by primary key; a missing one is no error."""
         ...

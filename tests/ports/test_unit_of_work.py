@@ -67,6 +67,21 @@ def test_record_comes_back_as_it_was(units):
     assert got(units) == thing(note=None, ended_at=START)
 
 
+def test_a_late_write_changes_only_its_fields_and_only_after_a_commit(units):
+    """It keeps the revision, makes no record, and is dropped with a unit that is rolled back."""
+    put(units, thing())
+
+    with units() as uow:
+        uow.save_after_commit(thing(note="dropped"), "note")
+    with uow:
+        uow.save_after_commit(thing(size=8, name="not this"), "size")
+        uow.save_after_commit(thing(id="gone"), "size")
+        uow.commit()
+
+    with units() as uow:
+        assert uow.find(Thing) == [thing(size=8)]
+
+
 def test_instant_of_another_zone_comes_back_in_utc(units):
     """An aware instant is kept as the same instant, shown in UTC."""
     elsewhere = datetime(2026, 7, 1, 12, 0, 0, 123456, tzinfo=timezone(timedelta(hours=1)))

@@ -14,10 +14,16 @@ from secrets import token_hex
 from types import TracebackType
 from typing import Any, Self
 
-from sqlalchemy import Connection, Engine, text
+from sqlalchemy import Connection, Engine, Update, text
 
 from shared.adapters.database import statements
-from shared.adapters.database.engines import database_errors, end_reading, glancing
+from shared.adapters.database.engines import (
+    database_errors,
+    end_reading,
+    glancing,
+    read_committed,
+    writing,
+)
 from shared.adapters.database.outbox import SqlOutbox
 from shared.adapters.database.selecting import select_rows
 from shared.adapters.tables import RecordTable, ServiceTables, service_tables
@@ -40,6 +46,7 @@ class _Plan:
 
     service: str
     engine: Engine
+    late_engine: Engine
     tables: ServiceTables
     outbox: SqlOutbox
     sign: Sign
@@ -90,7 +97,9 @@ def sql_unit_of_work(
     """The factory of a service's units of work. ``trace`` gives the current traceparent."""
     tables = service_tables(records)
     outbox = SqlOutbox(engine, tables.outbox, clock)
-    return SqlUnits(_Plan(service, engine, tables, outbox, sign, clock, trace))
+    return SqlUnits(
+        _Plan(service, engine, read_committed(engine), tables, outbox, sign, clock, trace)
+    )
 
 
 class SqlUnitOfWork:
@@ -106,6 +115,7 @@ class SqlUnitOfWork:
         self._emitted: list[Event] = []
         self._changes = False
         self._stale_tokens: dict[str, str] = {}  # by id, the case
+        self._late_writes: list[tuple[Update, dict[str, Any]]] = []
 
     # --- the transaction ----------------------------------------------------------------------
 
@@ -128,7 +138,7 @@ class SqlUnitOfWork:
             self._begun()
         if self._connection is None:
             return
-        emitted = self._emitted
+        emitted, late_writes = self._emitted, self._late_writes
         try:
             self._renew_tokens()
             with database_errors():
@@ -142,6 +152,10 @@ class SqlUnitOfWork:
             self._plan.outbox.announce()
             for watcher in self._plan.watchers:
                 watcher(emitted)
+        for statement, values in late_writes:
+            # It is not counted as a change: a request that is begun again may safely repeat it.
+            with writing(self._plan.late_engine) as connection:
+                connection.execute(statement, values)
 
     def _begun(self) -> Connection:
         if self._connection is None:
@@ -173,6 +187,7 @@ class SqlUnitOfWork:
         connection, self._connection = self._connection, None
         self._stale_tokens.clear()
         self._emitted = []
+        self._late_writes = []
         if connection is None:
             return
         self._plan.open_units.one = None
@@ -378,6 +393,17 @@ class SqlUnitOfWork:
             return int(connection.execute(statement, values).rowcount)
         with connection.begin_nested():  # a refused row must not spoil the transaction
             return int(connection.execute(statement, values).rowcount)
+
+    def save_after_commit(self, record: object, *fields: str) -> None:
+        """Have these fields written in a READ COMMITTED statement of their own; see the port."""
+        table = self._table(type(record))
+        if table.record.tracked_by:
+            raise TypeError(f"a write of {table.name} must renew its change token")
+        self._begun()  # a unit that never began has nothing to commit
+        row = table.row(record)
+        values = {name: row[name] for name in fields} | {statements.KEY: row[table.record.key]}
+        statement = statements.saving(table.table, table.record.key, versioned=False)
+        self._late_writes.append((statement, values))
 
     def remove[T](self, kind: type[T], key: str) -> None:
         """Delete by primary key; a missing one is no error."""

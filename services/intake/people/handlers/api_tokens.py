@@ -179,7 +179,7 @@ def resolve(
     if not stands(token, uow):
         return None
     if token.used_at is None or now - token.used_at >= _NOTED_EVERY:
-        uow.save(replace(token, used_at=now))
+        uow.save_after_commit(replace(token, used_at=now), "used_at")
     return _claims(token, now)
 
 

@@ -101,7 +101,7 @@ def find_holder(desk: Desk, untrusted_secret: str) -> TokenHolder | None:
         if not _is_open(uow.get(CaseMembership, token.membership), uow):
             return None
         if token.used_at is None or now - token.used_at >= _USE_NOTED_EVERY:
-            uow.save(replace(token, used_at=now))
+            uow.save_after_commit(replace(token, used_at=now), "used_at")
         return TokenHolder(token.id, token.person, token.case, _has_run_out(token, now, uow))
 
     return commit_with_retry(look_up, uow)

@@ -18,6 +18,7 @@ from shared.web.access.tokens import (
     put_cookie,
     session_cookie,
 )
+from shared.web.retry import while_nothing_stands
 
 AWAY = "https://www.bbc.co.uk/weather"
 LINK_AGAIN = "/link"
@@ -64,7 +65,8 @@ def _add_renewal(pages: Blueprint, desk: Desk) -> None:
     @pages.route("/session/refresh", methods=["POST", "PUT", "PATCH", "DELETE"])
     @guarded(Action.PUBLIC, max_body=8 << 30, streamed=True, token=False)
     def refresh_and_repeat() -> Response:
-        return renew()
+        # A streamed request is not run again by itself. This one can be: it reads no body.
+        return while_nothing_stands(renew)
 
     @pages.get("/session/alive")
     @guarded(Action.OWN_SESSION)

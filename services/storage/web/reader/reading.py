@@ -260,9 +260,14 @@ class Reader:
         """Remember it; raises as ``page``."""
         self.check_page(view, item, page)
         place = ReadingPlace(item.id, view.release.id, page, passage, self.desk.clock.now())
-        self.desk.write(
-            lambda uow: (uow.save if uow.count(ReadingPlace, id=item.id) else uow.add)(place)
-        )
+
+        def keep(uow: UnitOfWork) -> None:
+            if uow.count(ReadingPlace, id=item.id):
+                uow.save_after_commit(place, "page", "passage", "kept_at")
+            else:
+                uow.add(place)
+
+        self.desk.write(keep)
 
 
 def open_to(desk: Desk, release: str, item: str, who: Subject) -> tuple[ReleaseView, ReleaseItem]:

@@ -3,6 +3,7 @@
 from urllib.parse import unquote
 
 from services.intake.people.handlers import directory
+from tests.platform_kit import lose_race
 
 
 def test_expired_access_is_renewed_without_being_noticed(site):
@@ -29,6 +30,15 @@ def test_a_form_sent_after_five_minutes_still_arrives(site):
     assert (second.status_code, second.location) == (307, "/agencies")
     assert browser.post("/agencies", form).status_code == 303
     assert "Fire service" in browser.get("/agencies").text
+
+
+def test_a_forms_renewal_that_loses_a_race_is_tried_again(site, monkeypatch):
+    """What was typed is passed on, and not lost to a busy database."""
+    browser = site.browser()
+    browser.sign_in("manager")
+    lose_race(monkeypatch, 1)
+    answer = browser.post("/session/refresh?next=/agencies", {"name": "Fire service"})
+    assert (answer.status_code, answer.location) == (307, "/agencies")
 
 
 def test_half_an_hour_of_idleness_ends_a_session(site):

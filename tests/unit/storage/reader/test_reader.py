@@ -231,6 +231,7 @@ def test_links_and_notes_outlast_a_new_copy_of_the_document(site: Site):
 def test_a_relative_comes_back_to_their_place_in_text(site: Site):
     """From any phone; a recall ends it."""
     father = Recipient(site, "per-father")
+    assert father.api("/place", {"item": father.item, "page": 1, "passage": 3}).status_code == 204
     assert father.api("/place", {"item": father.item, "page": 2, "passage": 7}).status_code == 204
     assert father.api("/place", {"item": father.item, "page": 9}).status_code == 404
     assert "Carry on reading" in site.client("per-father").get(father.bundle).text

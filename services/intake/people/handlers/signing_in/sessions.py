@@ -89,7 +89,8 @@ def renew(
     if not access_sources.is_active(person, uow):
         raise _over()
     if used:
-        uow.save(replace(session, seen_at=now))
+        # If the session is ended meanwhile, this leaves it ended, and ``bump`` spoils the token.
+        uow.save_after_commit(replace(session, seen_at=now), "seen_at")
     return mint(_claims(person, _guest(person.id, uow), session, now), sign)
 
 
