@@ -13,6 +13,7 @@ from services.intake.people.domain import recent
 from services.intake.people.records import Throttle
 from shared.domain.errors import Refused
 from shared.ports.clock import Clock
+from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
 KEPT = timedelta(hours=1)
@@ -26,12 +27,16 @@ def reserve(buckets: Buckets, uow_factory: UnitOfWorkFactory, clock: Clock) -> f
     Raises Refused ``too-many-attempts`` when one is full; then nothing is counted.
     """
     now = clock.now()
-    mark = now.timestamp()
-    with uow_factory() as uow:
+    uow = uow_factory()
+
+    def count_all() -> None:
         for bucket, limit in sorted(buckets.items()):
             _count(uow, bucket, limit, now)
-        uow.commit()
-    return mark
+
+    # The counts must be exact, so they stay serializable. Strangers who sign in together then undo
+    # each other's units on PostgreSQL, more often than a request is run again.
+    commit_with_retry(count_all, uow)
+    return now.timestamp()
 
 
 def _count(uow: UnitOfWork, bucket: str, limit: int, now: datetime) -> None:
