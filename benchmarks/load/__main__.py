@@ -7,6 +7,7 @@ measurements, so that a later failure loses none of them.
 import argparse
 import json
 import sys
+import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -66,9 +67,11 @@ def main() -> int:
     given = parser.parse_args()
     chosen = given.only or list(SCENARIOS)
     found = Found()
+    began = time.monotonic()
     with estate() as running:
         for name, figures in _play(running, chosen, quick=given.quick, rate=given.rate):
-            print(name, figures, file=sys.stderr, flush=True)
+            minutes = (time.monotonic() - began) / 60
+            print(f"After {minutes:.1f} minutes:", name, figures, file=sys.stderr, flush=True)
             found[name] = figures
             if not given.quick:
                 _keep_figures(found)

@@ -1,10 +1,11 @@
 """Many signed-in people look at the board, each every so often."""
 
+import sys
 from collections.abc import Sequence
 
 import requests
 
-from benchmarks.load.arrivals import open_loop, poisson
+from benchmarks.load.arrivals import failures, open_loop, poisson
 from benchmarks.load.estate import Estate
 from benchmarks.load.figures import percentile
 
@@ -51,6 +52,8 @@ def run(
         look(0, number)
     cpu = estate.cpu_seconds()
     done = open_loop(poisson(rate, seconds, seed=2), look, workers)
+    for error, count in failures(done).items():
+        print(f"{count} pages failed: {error}", file=sys.stderr)
     times = {
         page: [one.seconds for one in done if not one.failed and choose_page(one.number) == page]
         for page in _PAGES

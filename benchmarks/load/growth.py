@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from benchmarks.load.estate import Estate
-from benchmarks.load.people import as_service
+from benchmarks.load.people import as_service, invent_manager
 from services.hosting.standalone import open_people
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, Guidance
@@ -19,8 +19,10 @@ from services.intake.domain.documents.accepted import (
 )
 from services.intake.domain.requests.asking import LEGAL_BASIS_VERSION, AgencyRequest, RequestState
 from services.intake.handlers.documents.uploads import FILE_NAME
-from services.intake.people.records import Agency
+from services.intake.people.records import Agency, CaseMembership
+from services.intake.people.seed import seed_people
 from services.intake.review.handlers.learning import recommendations_and_themes as learning
+from shared.domain.access.policy import Role
 from shared.domain.calendar import local_date
 from shared.domain.document_names import PURPOSES
 from shared.ports.unit_of_work import UnitOfWorkFactory
@@ -64,6 +66,8 @@ def fill(
     units, vault = desk.uow_factory, desk.vault
     with units() as uow:
         agencies = [one.id for one in uow.find(Agency)]
+    # A case without a manager would send each of its reminders to all 500 managers of the load.
+    (manager,) = seed_people((), [invent_manager("emeritus")], desk).values()
     plan, made = _Plan(documents // cases, agencies, desk.clock.now()), list[str]()
     for number in range(first, first + cases):
         key = f"case-growth-{number:05d}"
@@ -73,6 +77,9 @@ def fill(
         if reviews and (number - first) / cases > 0.5:
             _add_review(records, number, name)
         records[Case] = [_head(key, number, plan)]
+        records[CaseMembership] = [
+            CaseMembership(f"{key}-role", key, manager, Role.MANAGER.value, "", plan.now, manager)
+        ]
         _add(units, records)
         made += [one.id for one in records[Document] if isinstance(one, Document)]
     estate.settle()

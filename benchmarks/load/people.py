@@ -31,19 +31,21 @@ def as_service(lockgate: Apart, service: str) -> Iterator[Settings]:
         yield load_settings()
 
 
+def invent_manager(name: str) -> SeedPerson:
+    """Return a manager with a password and a code of their own."""
+    return SeedPerson(
+        key=f"load-{name}",
+        name=f"Manager {name}",
+        email=f"load-{name}@example.org",
+        password=secrets.token_urlsafe(16),
+        totp=pyotp.random_base32(),
+        roles=(Role.MANAGER.value,),
+    )
+
+
 def browsers(lockgate: Apart, count: int) -> list[requests.Session]:
     """Sessions of so many managers, each signed in through the pages with a code of its own."""
-    seeds = [
-        SeedPerson(
-            key=f"load-{n}",
-            name=f"Manager {n}",
-            email=f"load-{n}@example.org",
-            password=secrets.token_urlsafe(16),
-            totp=pyotp.random_base32(),
-            roles=(Role.MANAGER.value,),
-        )
-        for n in range(count)
-    ]
+    seeds = [invent_manager(str(number)) for number in range(count)]
     with as_service(lockgate, "intake") as settings:
         seed_people((), seeds, open_people(settings))
     base = lockgate.settings.base_url
