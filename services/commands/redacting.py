@@ -3,7 +3,6 @@
 Commands import what they need when they run.
 """
 
-import gc
 import json
 import shutil
 import sys
@@ -15,7 +14,7 @@ import click
 from services.commands.options import EXISTING_FILE
 from shared.domain.errors import Corrupt, Invalid
 from shared.system.cores import count_cores
-from shared.system.heap import collector_paused
+from shared.system.heap import loading_for_good
 
 if TYPE_CHECKING:
     from services.redaction.commands.redact import Run
@@ -120,12 +119,11 @@ def redact(
     jobs: int | None = None,
 ) -> None:
     """Make redacted copies of files, and verify them. Every suggestion is accepted."""
-    with collector_paused():  # modules and word lists stay to the end, so searching them is waste
+    with loading_for_good():
         from services.redaction.commands.progress_bar import ProgressBar
         from services.redaction.commands.redact import redact as rebuild
 
         run_ = _offline(register, audience, out, password_file, no_ocr=no_ocr, jobs=jobs)
-        gc.freeze()
     with ProgressBar(len(files)) as bar:
         rows = rebuild(run_, files, bar.print_line, bar.advance_file, bar.print_line)
     sys.exit(3 if any(row["status"] != "released" or row["held_back"] for row in rows) else 0)

@@ -9,6 +9,8 @@ from typing import Any
 
 import click
 
+from shared.system.heap import loading_for_good
+
 _WAY_IN = "If nobody can sign in, stop Lockgate and run: lockgate add-administrator"
 
 
@@ -25,12 +27,13 @@ def run(*, no_demo_people: bool, trial_link: bool = False) -> None:
     from dataclasses import replace
     from urllib.parse import urlsplit
 
-    from services.commands.demo.free_port import free_port
-    from services.commands.demo.stories.people import demo_people, is_live_site, sign_in_lines
-    from services.commands.demo.trial.link import KEY, require_link
-    from services.commands.demo.trial.pages import open_trial
-    from services.hosting.embedded import serve
-    from shared.settings import load_settings
+    with loading_for_good():
+        from services.commands.demo.free_port import free_port
+        from services.commands.demo.stories.people import demo_people, is_live_site, sign_in_lines
+        from services.commands.demo.trial.link import KEY, require_link
+        from services.commands.demo.trial.pages import open_trial
+        from services.hosting.embedded import serve
+        from shared.settings import load_settings
 
     settings = load_settings()
     if not settings.port:  # chosen before the start: the site's address stands in emails
@@ -83,8 +86,9 @@ def _close_example_accounts(settings: Any, open_front_desk: Callable[[], Any]) -
 @click.argument("service")
 def serve(service: str) -> None:
     """Run the web process of one separate SERVICE, which answers its pages and its API."""
-    from services.hosting import standalone
-    from shared.settings import load_settings
+    with loading_for_good():
+        from services.hosting import standalone
+        from shared.settings import load_settings
 
     settings = load_settings()
     if service == "intake":
@@ -106,9 +110,10 @@ def serve(service: str) -> None:
 )
 def work(service: str, queues: tuple[str, ...], consumers: int | None) -> None:
     """Run the worker of one separate SERVICE, which handles its events and scheduled jobs."""
-    from services.hosting import standalone
-    from shared.runtime.runner import Lanes
-    from shared.settings import load_settings
+    with loading_for_good():
+        from services.hosting import standalone
+        from shared.runtime.runner import Lanes
+        from shared.settings import load_settings
 
     if consumers is None:
         consumers = 2 if service == "redaction" else 1  # a long scan leaves a letter its turn

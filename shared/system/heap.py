@@ -42,6 +42,14 @@ def collector_paused() -> Iterator[None]:
             gc.enable()
 
 
+@contextmanager
+def loading_for_good() -> Iterator[None]:
+    """Load what stays to the end, such as modules: no search for rubbish looks through it."""
+    with collector_paused():
+        yield
+        gc.freeze()
+
+
 def stand(tidy_seconds: float = _TIDY_SECONDS) -> None:
     """Leave what stands by now out of every search for rubbish; before a server's first answer.
 

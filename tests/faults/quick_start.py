@@ -13,9 +13,6 @@ from typing import Any
 from flask_smorest import Blueprint
 from werkzeug.routing import Rule
 
-from services.hosting import composition
-from services.intake import bootstrap
-from services.intake.people.hashing import Passwords
 from services.intake.review.kinds import declared
 from tests.faults import points
 
@@ -34,8 +31,6 @@ def prepare_forks() -> None:
     declared()
     for port in points.ports().values():
         list(points.adapters(port))
-    passwords = Passwords()  # making one costs an Argon2 hash
-    composition.Passwords = bootstrap.Passwords = lambda: passwords  # type: ignore[misc]
     Blueprint.register_views_in_doc = lambda *_words, **_given: None  # the OpenAPI description
     _defer_url_builders()
     gc.freeze()

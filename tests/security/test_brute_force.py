@@ -2,6 +2,7 @@
 
 import random
 
+import argon2
 import pytest
 
 from services.intake.people.handlers import directory
@@ -156,6 +157,8 @@ def test_nobodys_password_check_takes_as_long_as_somebodys(site: Site):
         kept = uow.get(Person, site.ids["manager"]).password_hash
     assert kept.rsplit("$", 2)[0] == passwords._nobody.rsplit("$", 2)[0]
     assert not passwords.fits("", PASSWORD)
+    with pytest.raises(argon2.exceptions.VerifyMismatchError):  # an unreadable one fails at once
+        argon2.PasswordHasher().verify(passwords._nobody, PASSWORD)
 
 
 def test_codes_are_guessed_five_times_and_no_more(site: Site):

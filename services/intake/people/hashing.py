@@ -1,5 +1,6 @@
 """Secrets at rest: argon2id for what people choose, keyed digests for what we draw at random."""
 
+import base64
 import hashlib
 import hmac
 import secrets
@@ -46,7 +47,7 @@ class Passwords:
         chosen = parameters or argon2.profiles.RFC_9106_LOW_MEMORY
         self._hasher = argon2.PasswordHasher.from_parameters(chosen)
         self._places = threading.BoundedSemaphore(AT_ONCE)
-        self._nobody = self._hasher.hash(fresh_secret())
+        self._nobody = _invent_hash(chosen)
 
     def hash(self, password: str) -> str:
         """The string to keep."""
@@ -67,6 +68,16 @@ class Passwords:
 
     def _place(self) -> _Place:
         return _Place(self._places)
+
+
+def _invent_hash(parameters: argon2.Parameters) -> str:
+    """Return a hash that no password fits. It is free to make, and costs the usual to check."""
+    salt, digest = (
+        base64.b64encode(secrets.token_bytes(length)).decode().rstrip("=")
+        for length in (parameters.salt_len, parameters.hash_len)
+    )
+    cost = f"m={parameters.memory_cost},t={parameters.time_cost},p={parameters.parallelism}"
+    return f"$argon2{parameters.type.name.lower()}$v={parameters.version}${cost}${salt}${digest}"
 
 
 class _Place:

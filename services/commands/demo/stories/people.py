@@ -11,11 +11,13 @@ import sys
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+import argon2
 import pyotp
 
 from services.intake.people.domain import OPERATOR, index_form
 from services.intake.people.handlers import directory
 from services.intake.people.handlers.signing_in.sign_in import DIRECTORY, TOTP_PURPOSE
+from services.intake.people.hashing import Passwords
 from services.intake.people.ports import Desk
 from services.intake.people.records import Person
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
@@ -26,6 +28,7 @@ from shared.runtime.compose import is_live
 from shared.settings import Settings
 
 _SIGN_INS = "demo-sign-ins.json"
+_QUICK_HASH = replace(argon2.profiles.RFC_9106_LOW_MEMORY, time_cost=1, memory_cost=1024)
 AGENCIES = (
     SeedAgency("police", "West Riding Constabulary", "police"),
     SeedAgency("hospital", "Calder Vale Hospitals", "health"),
@@ -161,7 +164,10 @@ def demo_people(settings: Settings, desk: Desk) -> None:
         )
         for player in PLAYERS
     ]
-    seed_people(AGENCIES, people, desk)
+    # These passwords are 96 random bits, so a slow hash adds nothing, and sixteen take seconds.
+    # Signing in with one replaces its hash with the usual kind.
+    quick = Passwords(_QUICK_HASH)
+    seed_people(AGENCIES, people, replace(desk, passwords=quick))
 
 
 def sign_ins(settings: Settings) -> dict[str, dict[str, str]]:
