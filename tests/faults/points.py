@@ -40,7 +40,9 @@ READS: dict[str, frozenset[str]] = {
     "Scanner": frozenset({"max_bytes"}),
     "Source": frozenset("size read_at chunks".split()),
     "ProgramSource": frozenset("size read_at file".split()),
-    "UnitOfWork": frozenset("get find count add add_all save remove emit tally".split()),
+    "UnitOfWork": frozenset(
+        "get find count add add_all save save_after_commit remove emit tally".split()
+    ),
     "Units": frozenset({"outbox"}),
     "Vault": frozenset("describe seal_value open_value open_values".split()),
 }
