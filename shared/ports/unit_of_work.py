@@ -5,8 +5,16 @@ them in its ``tables`` module, which maps each to one table.
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 from types import TracebackType
 from typing import Any, Protocol, Self
+
+
+@dataclass(frozen=True, slots=True)
+class StartsWith:
+    """Stands for a value in a query, and matches every text that begins with ``prefix``."""
+
+    prefix: str
 
 
 class UnitOfWork(Protocol):
@@ -43,6 +51,7 @@ class UnitOfWork(Protocol):
     def find[T](
         self,
         kind: type[T],
+        /,
         *,
         order_by: str | Sequence[str] = "",
         descending: bool = False,
@@ -91,6 +100,16 @@ class UnitOfWork(Protocol):
 
         A record with a ``revision: int`` field is saved only over the revision it was read at and
         stored with ``revision + 1``; else Conflict ``<table>-stale``.
+        """
+        ...
+
+    def save_after_commit(self, record: object, *fields: str) -> None:
+        """Write only these fields of a stored record, by themselves, once the unit has committed.
+
+        For what many people write all the time and where the last writer may win, such as a last
+        use. Written with ``save``, neighbouring rows would undo each other's units on PostgreSQL.
+        The other fields and the revision stay as they are by then, and a record that has gone stays
+        gone. If the write fails, ``commit`` raises although the rest of the unit stands.
         """
         ...
 

@@ -12,6 +12,7 @@ from shared.contracts.envelope import from_bytes
 from shared.domain.errors import Conflict, Invalid, Unavailable
 from shared.observe.changes import changes
 from shared.ports.messaging import AlreadyHandled, Units
+from shared.ports.unit_of_work import StartsWith
 from tests.platform_kit import (
     RECORDS,
     START,
@@ -65,6 +66,21 @@ def test_record_comes_back_as_it_was(units):
     put(units, thing(note=None, ended_at=START))
 
     assert got(units) == thing(note=None, ended_at=START)
+
+
+def test_a_late_write_changes_only_its_fields_and_only_after_a_commit(units):
+    """It keeps the revision, makes no record, and is dropped with a unit that is rolled back."""
+    put(units, thing())
+
+    with units() as uow:
+        uow.save_after_commit(thing(note="dropped"), "note")
+    with uow:
+        uow.save_after_commit(thing(size=8, name="not this"), "size")
+        uow.save_after_commit(thing(id="gone"), "size")
+        uow.commit()
+
+    with units() as uow:
+        assert uow.find(Thing) == [thing(size=8)]
 
 
 def test_instant_of_another_zone_comes_back_in_utc(units):
@@ -259,6 +275,15 @@ def test_pages_and_tallies(units):
             ("x", 9): 1,
         }
         assert uow.tally(Thing, ("name",), id=("nobody",)) == {}
+
+
+def test_a_prefix_matches_letter_for_letter(units):
+    """Case counts, and no character of it is a wildcard."""
+    names = ["a_.", "a_.1", "a_.\u00e9", "a_", "a_1", "A_.1", "ab.1", "a_/"]
+    put(units, *(thing(id=str(number), name=name) for number, name in enumerate(names)))
+
+    with units() as uow:
+        assert [found.name for found in uow.find(Thing, name=StartsWith("a_."))] == names[:3]
 
 
 def test_texts_are_concatenated_for_each_group(units):

@@ -5,10 +5,12 @@ import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
+from itertools import chain
 from typing import Any, NamedTuple
 
 import numpy as np
 import pypdfium2.raw as pdfium
+from numpy.typing import NDArray
 
 from services.redaction.readers.base.lines import around
 from services.redaction.readers.pdfs.pdf_calls import bare
@@ -57,11 +59,13 @@ _NOT_PLAIN = Look(SourceFont(b"", is_outlined=False, slant=0, widening=1), 0, 0,
 class Glyph:
     """One glyph: what it says, the box of its ink, and where it stands on its base line.
 
-    ``index`` is its place in pdfium's text, and ``text_object`` the address of what draws it.
+    ``index`` is its place in pdfium's text, ``number`` that among the page's glyphs, and
+    ``text_object`` the address of what draws it.
     """
 
     text: str
     index: int
+    number: int
     text_object: int
     box: Box
     x: float
@@ -75,17 +79,25 @@ class PageGlyphs:
     def __init__(self, text_page: Any, view: ViewMatrix) -> None:
         self._text_page, self._view = text_page, view
         self.glyphs = list(self._read())
-        boxes = np.array([glyph.box for glyph in self.glyphs], float).reshape(-1, 4)
-        self._boxes = boxes
-        self._across = (boxes[:, 0] + boxes[:, 2]) / 2
-        self._down = (boxes[:, 1] + boxes[:, 3]) / 2
+        edges = chain.from_iterable([glyph.box for glyph in self.glyphs])
+        self._boxes = boxes = np.fromiter(edges, np.float64).reshape(-1, 4)
+        across, down = (boxes[:, 0] + boxes[:, 2]) / 2, (boxes[:, 1] + boxes[:, 3]) / 2
+        # In order of their middles from the top, so that a word is sought in its own line only.
+        self._from_top = down.argsort()
+        self._across, self._down = across[self._from_top], down[self._from_top]
 
     def list_within(self, box: Box) -> list[Glyph]:
         """Return the glyphs whose middles lie in a box."""
         left, top, right, bottom = box
-        level = (top - _SLACK <= self._down) & (self._down <= bottom + _SLACK)
-        inside = level & (left <= self._across) & (self._across <= right)
-        return [self.glyphs[number] for number in np.flatnonzero(inside).tolist()]
+        first = self._down.searchsorted(top - _SLACK)
+        level = slice(first, self._down.searchsorted(bottom + _SLACK, "right"))
+        across = self._across[level]
+        inside = self._from_top[level][(left <= across) & (across <= right)]
+        return [self.glyphs[number] for number in sorted(inside.tolist())]
+
+    def stack_boxes(self, glyphs: Sequence[Glyph]) -> NDArray[np.float64]:
+        """Return an array with the box of one of these glyphs in each row."""
+        return self._boxes.take([glyph.number for glyph in glyphs], axis=0)
 
     def has_neighbour(self, glyph: Glyph, reach: float) -> bool:
         """Return whether the ink of another glyph comes within so many points of a glyph's."""
@@ -114,23 +126,24 @@ class PageGlyphs:
         places = [ctypes.byref(numbers, 8 * number) for number in range(6)]
         box_places, origin_places = places[:4], places[4:]
         looks: dict[int, Look] = {}
-        last = None
+        last, count = None, 0
         for index in range(pdfium.FPDFText_CountChars(self._text_page)):
             text = chr(min(_get_unicode(handle, index), sys.maxunicode))
             if text.isspace() or not (text_object := _get_text_object(handle, index)):
                 continue
             _get_char_box(handle, index, *box_places)
             _get_char_origin(handle, index, *origin_places)
-            left, right, bottom, top, x, y = numbers
+            left, right, bottom, top, x, y = numbers[:]  # far quicker than one by one
             box = self._view.box(left, bottom, right, top)
             x, base, _, _ = self._view.box(x, y, x, y)
-            if last and (last.text_object, last.x, last.base) == (text_object, x, base):
+            if last and last.x == x and last.base == base and last.text_object == text_object:
                 # pdfium gives a ligature once for each letter, perhaps with a part of its box.
                 last.text, last.box = last.text + text, around([last.box, box])
                 continue
             if text_object not in looks:
                 looks[text_object] = self._read_look(index, text_object)
-            last = Glyph(text, index, text_object, box, x, base, looks[text_object])
+            last = Glyph(text, index, count, text_object, box, x, base, looks[text_object])
+            count += 1
             yield last
 
     def _read_look(self, index: int, address: int) -> Look:
