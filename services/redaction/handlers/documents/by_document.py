@@ -24,6 +24,7 @@ _LIFETIME = 2 * MINUTE
 _MOST_PARTS = 20_000
 _MOST_CASES = 64
 _MOST_PROPOSALS = 30_000
+_FEW_DOCUMENTS = 8  # For more, it costs less to read the whole case's tokens as one row.
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,7 +151,8 @@ def load_tokens(case: str, uow: UnitOfWork) -> Mapping[str, str]:
         return known.by_document
 
     # A document has no token if it was not written since a release without tokens stored it.
-    by_document = {document: "" for (document,) in uow.tally(Review, ("id",), case=case)}
+    documents = uow.concatenate(Review, "id", by=(), case=case).get((), "")
+    by_document = dict.fromkeys(documents.split(",") if documents else (), "")
     by_document.update(uow.tally(ChangeToken, ("id", "token"), case=case).keys())
     by_document.pop(case, None)  # that of its decisions
     kept.tokens = _Tokens(joined, by_document)
@@ -177,7 +179,11 @@ def derive_from_some[P](
 
     It shares its parts with ``derive_from_documents`` for the same ``key``.
     """
-    tokens = dict(uow.tally(ChangeToken, ("id", "token"), id=tuple(documents)).keys())
+    if len(documents) > _FEW_DOCUMENTS:
+        of_case = load_tokens(case, uow)
+        tokens = {document: of_case[document] for document in of_case.keys() & documents}
+    else:
+        tokens = dict(uow.tally(ChangeToken, ("id", "token"), id=tuple(documents)).keys())
     fact = keep_with_case(case, key, _Fact)
     parts = fact.find_parts(tokens)
     if stale := tuple(sorted(set(documents) - parts.keys())):
