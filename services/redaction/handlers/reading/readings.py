@@ -505,11 +505,11 @@ def _join_case(document: _ReadDocument, now: datetime, uow: UnitOfWork, vault: V
     """Give the case this document's names and words, and take the decisions on pages they share."""
     review, comparison = document.review, document.comparison
     uow.add_all(document.name_findings)
-    comparison.add_files(list_printed_files(review.case, uow))  # Those that were read meanwhile.
-    uow.add_all(comparison.copies)
-    carry_over(comparison.copies, comparison.words, uow)
     for file in document.files:
         if file.reading and file.item.state == "read":
             store_words(file.item, file.reading.text, uow, vault)
     note_new_document(review, uow, vault)
+    comparison.add_files(list_printed_files(review.case, uow))  # Those that were read meanwhile.
+    uow.add_all(comparison.copies)
+    carry_over(comparison.copies, comparison.words, uow)
     end_outdated_keeps(review, now, uow, vault)

@@ -27,7 +27,8 @@ def list_unresolved(
 ) -> list[Item]:
     """Return these documents' files for which the resolver would be given anything else today."""
     files = hash_files(case, documents, uow, vault)
-    return [file.item for file in files if file.stored != file.today]
+    due = [file.item_id for file in files if file.stored != file.today]
+    return uow.find(Item, id=due, order_by="id") if due else []
 
 
 def follow_namesakes(case: str, documents: Collection[str], uow: UnitOfWork, vault: Vault) -> bool:
@@ -50,7 +51,7 @@ def follow_namesakes(case: str, documents: Collection[str], uow: UnitOfWork, vau
         with pass_over(item):
             has_changed |= resolve_again(item, load_register(), uow, vault)
             # Its words were noted anew, which by itself tells no cache.
-            _store_hash(item, None, uow)
+            _store_hash(item.id, None, uow)
             resolved.append(item)
 
     if load_people(case, uow, vault) != people_before:
@@ -71,17 +72,17 @@ def note_new_document(review: Review, uow: UnitOfWork, vault: Vault) -> None:
     )
     decided = {item for item, state, person in marks if person or state is ProposalState.REJECTED}
     for file in hash_files(review.case, [review.id], uow, vault):
-        if file.item.id not in decided:
-            _store_hash(file.item, file.today, uow)
+        if file.item_id not in decided:
+            _store_hash(file.item_id, file.today, uow)
 
 
 def note_resolved(case: str, items: Collection[Item], uow: UnitOfWork, vault: Vault) -> None:
     """Store today's hash for these files, so that each is due again only when that changes."""
     item_ids = {item.id for item in items}
     for file in hash_files(case, {item.document for item in items}, uow, vault):
-        if file.item.id in item_ids:
-            _store_hash(file.item, file.today, uow)
+        if file.item_id in item_ids:
+            _store_hash(file.item_id, file.today, uow)
 
 
-def _store_hash(item: Item, digest: str | None, uow: UnitOfWork) -> None:
-    uow.save(replace(uow.get(FileFindings, item.id), namesakes=digest))
+def _store_hash(item_id: str, digest: str | None, uow: UnitOfWork) -> None:
+    uow.save(replace(uow.get(FileFindings, item_id), namesakes=digest))

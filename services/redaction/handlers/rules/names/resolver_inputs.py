@@ -25,7 +25,7 @@ from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.names.name_forms import NameForm
 from services.redaction.domain.names.person_labels import is_resolved, list_chosen_labels
 from services.redaction.domain.names.uncertain_labels import is_uncertain
-from services.redaction.domain.records import CaseRegister, Item, Proposal, ProposalState
+from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
 from services.redaction.handlers.documents.by_document import derive_from_some, keep_with_case
 from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.register.stored_register import open_salt
@@ -42,7 +42,7 @@ _Name = tuple[str, ...]
 class HashedFile(NamedTuple):
     """A file with the hash that was stored when it was last resolved, and with today's."""
 
-    item: Item
+    item_id: str
     stored: str | None
     today: str
 
@@ -51,7 +51,7 @@ class HashedFile(NamedTuple):
 class _FileNames:
     """What one file gives the resolver. It changes only with its document."""
 
-    item: Item
+    item_id: str
     stored_hash: str | None
     marks_hash: str
     names: frozenset[_Name]
@@ -91,7 +91,7 @@ def hash_files(
         # The hash is stored, so any change to this text has every file resolved again.
         inputs = repr((file.marks_hash, connected.people_hash, sorted(labels), own_answers))
         digest = hmac.digest(salt, inputs.encode(), "sha256").hex()[:_DIGEST_LENGTH]
-        hashed.append(HashedFile(file.item, file.stored_hash, digest))
+        hashed.append(HashedFile(file.item_id, file.stored_hash, digest))
     return hashed
 
 
@@ -219,7 +219,7 @@ def _describe_names(file: NotedFile, noted: FileWords, stored_hash: str | None) 
     for (_entry, _form, whole_names, _cues, _post), _starts in noted.people or ():
         names.update(map(tuple, whole_names))
     return _FileNames(
-        item=file.item,
+        item_id=file.item.id,
         stored_hash=stored_hash,
         marks_hash=derive_id(sorted(counts.items())),
         names=frozenset(filter(None, names)),
