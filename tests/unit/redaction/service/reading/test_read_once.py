@@ -146,7 +146,9 @@ def test_reading_and_deciding_a_document_load_no_marks_of_the_unchanged_others(s
 
     def note(uow, kind, by, **equals):
         found = tally(uow, kind, by, **equals)
-        loaded.update(row[0] for row in found if kind is Proposal and by[0] == "item")
+        is_count = len(by) == 1  # Whether a file has names is asked once after each change to it.
+        if kind is Proposal and not is_count and by[:1] == ("item",):
+            loaded.update(row[0] for row in found)
         return found
 
     monkeypatch.setattr(SqlUnitOfWork, "tally", note)
