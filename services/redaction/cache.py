@@ -51,6 +51,12 @@ class Cache[T]:
             self._put(key, (expires, self._size(value), value))
             return value
 
+    def find(self, key: Hashable) -> T | None:
+        """Return the value that is kept, if there is one. It does not wait for one being made."""
+        with self._lock:
+            found = self._find(key)
+        return found[2] if found else None
+
     @property
     def size(self) -> int:
         """The sizes of all the values that are kept, together."""

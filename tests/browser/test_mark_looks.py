@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from tests.builders.browser.workbench import keys, opened, site
+from tests.builders.browser.workbench import find, keys, opened, site
 
 __all__ = ["opened", "site"]
 
@@ -40,6 +40,38 @@ def test_a_decision_has_its_look_and_its_sentence_before_it_is_saved(opened):
     expect(date).to_have_attribute("data-look", "hidden", timeout=30_000)
     officer.reads("Nobody reads these words: everybody reads [Removed] instead.")
     officer.look("the four looks")
+
+
+def test_a_decision_does_not_wait_for_outcomes_and_late_ones_are_not_drawn(opened):
+    """The first outcomes are worked out before the date is hidden from all, and come after it."""
+    page = opened(TEXT).page
+    date = page.locator("[data-mark]", has_text="19 December 2025")
+    expect(date).to_have_attribute("data-look", "some")
+    held = []
+    page.route("**/workbench", lambda route: held.append((route, route.fetch())))
+
+    def wait_until_held(count):
+        while len(held) < count:
+            page.wait_for_timeout(50)
+
+    find(page, "wrote")
+    with page.expect_request("**/workbench", timeout=20_000):
+        keys(page, "t")
+    wait_until_held(1)
+    expect(date).to_have_attribute("data-look", "saving")
+    date.click()
+    with page.expect_response("**/changes"):
+        keys(page, "h")
+    expect(page.locator("#workbench-saved")).to_have_text("Saved")
+
+    late_route, late_answer = held[0]
+    late_route.fulfill(response=late_answer)
+    wait_until_held(2)
+    expect(date).to_have_attribute("data-look", "saving")
+    route, answer = held[1]
+    route.fulfill(response=answer)
+    expect(date).to_have_attribute("data-look", "hidden")
+    expect(page.locator("#workbench-chosen")).to_contain_text("Nobody reads these words")
 
 
 def test_the_four_looks_differ_in_shape_also_in_forced_colours(opened):

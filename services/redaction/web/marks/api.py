@@ -32,7 +32,7 @@ def blueprint(desk: Desk) -> Blueprint:
         known = request.if_none_match
         if known and known.contains_weak(tag := bench.tag(document)):
             return _tagged(Response(status=304), tag)
-        shown, tag = bench.view(document, marks=asked["marks"])
+        shown, tag = bench.view(document, **asked)
         return _tagged(_json(shown), tag) if tag else _json(shown)
 
     @api.get(_PAGE)
@@ -65,7 +65,9 @@ def blueprint(desk: Desk) -> Blueprint:
             bench.change(document, one.get("key"), partial(schemas.checked_change, one))
             for one in body["changes"]
         ]
-        shown = bench.view(document)[0] if body["workbench"] else None
+        shown = None
+        if body["workbench"]:
+            shown, _tag = bench.view(document, wait_for_outcomes=body["wait_for_outcomes"])
         return _json({"results": results, "workbench": shown})
 
     made: Blueprint = api

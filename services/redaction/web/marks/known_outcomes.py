@@ -35,6 +35,14 @@ from shared.web.access.guard import identity
 _OF_A_MARK = ("id", "start", "end", "category", "label", "entry", "detector", "from_all")
 
 
+def find_known_outcomes(desk: Desk, item: Item, register: Register) -> Outcomes | None:
+    """Return the outcomes of one file by today's decisions, if they are worked out already."""
+    with desk.units() as uow:
+        if is_paper_file(item, uow):
+            return None
+        return desk.outcomes.find(_list_inputs(item, register, uow))
+
+
 def recall_outcomes(desk: Desk, item: Item, reading: Reading, register: Register) -> Outcomes:
     """Return the outcomes of one file, by today's decisions."""
     actor = Actor(identity().actor, "review")

@@ -98,6 +98,7 @@ IMAGE_DPI = 100
 _POINTS = 72
 _ROOM = 2  # pixels
 _LONG = 30  # pages, above which the workbench does not wait for the forms to be made
+_MANY_MARKS = 100  # The same for marks: the forms say who reads each, which takes time to work out.
 _FORMS = "redaction-forms"
 _EDGES = ("left", "top", "right", "bottom")
 _JUST_CHANGED = Outcome(Look.OPEN, "Load this page again to see who reads it.")
@@ -456,6 +457,7 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         closed = explain_closed_copies(review, uow)
         reasons = {why for why, _ in list_reasons(find_reopening(review, uow))}
         count = sum(seen.pages for _, seen in page_views.views_of(review, uow))
+        marks = uow.count(Proposal, item=[item.id for item in items])
         if deciding:
             take(review, identity().actor, uow)
         note = sent_back_note(review, uow, desk.vault)
@@ -464,7 +466,8 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         uow.commit()
     item, workbench = _chosen_item(items), deciding and count > 0
     # The workbench asks for the next document's page without the forms, which it would hide.
-    long = workbench and not forms and (count > _LONG or "paging" in request.args)
+    is_large = count > _LONG or marks > _MANY_MARKS
+    long = workbench and not forms and (is_large or "paging" in request.args)
     shown: dict[str, Any] = {"page": _chosen_number(count)}
     if not long:
         shown = _forms(desk, document, item, deciding=deciding)

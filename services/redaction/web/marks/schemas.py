@@ -133,6 +133,14 @@ def checked_change(untrusted: Mapping[str, Any]) -> dict[str, Any]:
     return checked
 
 
+def _wait_for_outcomes() -> Field:
+    said = (
+        "With false, a workbench whose outcomes are not worked out yet comes without any, and says "
+        "`outcomes_pending`. To get them, ask for it again without this and without its ETag."
+    )
+    return fields.Boolean(load_default=True, metadata={"description": said})
+
+
 class ChangesSchema(Schema):
     """Changes in their order. ``workbench: false`` asks for the results alone, which is quicker."""
 
@@ -149,12 +157,14 @@ class ChangesSchema(Schema):
         validate=validate.Length(1, 1000),
     )
     workbench = fields.Boolean(load_default=True)
+    wait_for_outcomes = _wait_for_outcomes()
 
 
 class OutlineSchema(Schema):
     """With ``marks=false`` a document with thousands answers at once without them: ``loading``."""
 
     marks = fields.Boolean(load_default=True)
+    wait_for_outcomes = _wait_for_outcomes()
 
 
 class SearchSchema(Schema):
@@ -243,6 +253,7 @@ class WorkbenchSchema(Schema):
         outcomes=_OUTCOMES,
     )
     outcomes = _shape("Outcome", "look said")
+    outcomes_pending = fields.Boolean()
     case_wide = fields.Dict(
         metadata={
             "description": "A decision can hold for the case on marks of these categories, but "

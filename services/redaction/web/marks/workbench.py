@@ -80,7 +80,7 @@ from services.redaction.handlers.rules.withholding.likenesses import (
 )
 from services.redaction.web.case_table.contents import READERS
 from services.redaction.web.desk import Desk
-from services.redaction.web.marks.known_outcomes import recall_outcomes
+from services.redaction.web.marks.known_outcomes import find_known_outcomes, recall_outcomes
 from services.redaction.web.marks.schemas import checked_change
 from services.redaction.web.named import (
     KINDS_OF_FINDING,
@@ -189,10 +189,13 @@ class Workbench:
         with self._desk.units() as uow:
             return _Rows.of(document, uow).tag
 
-    def view(self, document: str, *, marks: bool = True) -> tuple[Json, str]:
+    def view(
+        self, document: str, *, marks: bool = True, wait_for_outcomes: bool = True
+    ) -> tuple[Json, str]:
         """The document with all that was proposed and decided, and its entity tag.
 
         Without ``marks``, one that has very many is answered as an outline, which has no tag.
+        Without ``wait_for_outcomes``, it has outcomes only if all are worked out already.
         """
         with self._desk.units() as uow:
             rows = _Rows.of(document, uow)
@@ -221,6 +224,7 @@ class Workbench:
             "marks": [],
             "labels": [],
             "outcomes": [],
+            "outcomes_pending": False,
             "people": list_people(register),
             "boxes": self._describe_boxes(rows),
             "spots": [
@@ -254,11 +258,23 @@ class Workbench:
             if (mark["id"],) in from_all:
                 mark["from_all"] = True
         shown |= found
-        outcomes: Outcomes = {}
-        for file in files.values():
-            outcomes |= recall_outcomes(self._desk, file.item, file.reading, register)
-        _add_outcomes(shown, outcomes)
+        outcomes = self._gather_outcomes(files.values(), register, wait=wait_for_outcomes)
+        shown["outcomes_pending"] = outcomes is None
+        _add_outcomes(shown, outcomes or {})
         return shown, replace(rows, register=record).tag
+
+    def _gather_outcomes(
+        self, files: Iterable[OpenFile], register: Register, *, wait: bool
+    ) -> Outcomes | None:
+        outcomes: Outcomes = {}
+        for file in files:
+            if wait:
+                outcomes |= recall_outcomes(self._desk, file.item, file.reading, register)
+            elif (known := find_known_outcomes(self._desk, file.item, register)) is not None:
+                outcomes |= known
+            else:
+                return None
+        return outcomes
 
     def _find_deadlines(
         self, review: Review, files: Iterable[OpenFile], register: Register

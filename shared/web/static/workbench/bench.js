@@ -5,7 +5,7 @@ import { Changes } from "./changes.js";
 import { Differences } from "./differences.js";
 import { counted, el, part, shortened, write } from "./dom.js";
 import { Guide } from "./guide.js";
-import { viewOf } from "./model.js";
+import { PENDING, viewOf } from "./model.js";
 import { Paging } from "./paging.js";
 import { followList, showCard, showList } from "./panel.js";
 import { Places } from "./places.js";
@@ -101,7 +101,9 @@ export class Bench {
     this.#from = from;
     this.view = viewOf(saved, overlay, this.root.dataset.early);
     if (this.#sent) this.view.may_decide = false;
+    const wasPending = this.current?.said === PENDING.said;
     if (this.current?.id) this.current = this.#findAgain(this.current) ?? null;
+    if (wasPending && this.current && !saved.outcomes_pending) this.#announceCurrent();
     this.#stale = true;
     if (first) this.#arrive({ first }).then(() => (this.root.dataset.ready = ""));
     else queueMicrotask(() => this.#stale && this.draw()); // once, also if the next thing is chosen meanwhile
@@ -170,9 +172,13 @@ export class Bench {
       await this.viewer.reveal(thing);
       showCard(this); // its words may have come only with its page
     }
-    if (!this.current) return;
-    const { title, state, facts } = described(this, this.current);
-    write(part("chosen"), `${shortened(title, 200)}. ${state}. ${this.current.said ?? ""} ${thing.type === "mark" ? `${facts[0]} ${this.#around(thing)}` : thing.type === "fault" ? facts.join(" ") : ""}`);
+    if (this.current) this.#announceCurrent();
+  }
+
+  #announceCurrent() {
+    const thing = this.current;
+    const { title, state, facts } = described(this, thing);
+    write(part("chosen"), `${shortened(title, 200)}. ${state}. ${thing.said ?? ""} ${thing.type === "mark" ? `${facts[0]} ${this.#around(thing)}` : thing.type === "fault" ? facts.join(" ") : ""}`);
   }
 
   #around({ item, start, end }) {

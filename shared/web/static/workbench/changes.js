@@ -3,7 +3,7 @@
 // A change waits in localStorage, under its person and document, until it is answered; its key makes
 // sending it twice harmless. It holds ids, offsets and labels, never words of the document.
 
-import { call, person, Refused, SignedOut, Unreachable } from "./api.js";
+import { call, isFailure, person, Refused, SignedOut, Unreachable } from "./api.js";
 
 const BATCH = 50;
 const RETRY = 3000;
@@ -13,6 +13,8 @@ const IDLE = 15; // times as long as the last whole answer took, before colleagu
 export const newKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
 
 const LOOKS = ["seen", "visit"]; // the changes that are no decisions
+// Lockgate has told the outcome of such a change beforehand, and laying it over twice does no harm.
+const isForeseen = ({ op, everywhere, scope }) => LOOKS.includes(op) || (op === "decide" && !everywhere && scope !== "case");
 const wouldWithdraw = ({ error }) => Boolean(error?.code?.endsWith("-withdraws"));
 const looksOf = (entry) => entry.looks ?? entry.change;
 const opposite = (change) => (change.op === "undone" ? change.change : { op: "undone", change });
@@ -36,6 +38,8 @@ export class Changes extends EventTarget {
   #closed = false;
   #tag;
   #busy = false;
+  #awaitsOutcomes = false;
+  #outdated; // a `saved` that stays until a newer one comes with its outcomes
   #timer;
   #at = 0;
   #interval = POLL;
@@ -101,7 +105,7 @@ export class Changes extends EventTarget {
     const before = [this.saved, this.trouble, this.unsaved];
     try {
       if (this.#queue.length) await this.#send();
-      else if (!document.hidden || !this.saved || this.trouble) await this.load();
+      else if (!document.hidden || !this.saved || this.trouble) await this.load({ isIdle: true });
       this.trouble = "";
     } catch (error) {
       if (error instanceof Unreachable) this.trouble = "unreachable";
@@ -112,6 +116,7 @@ export class Changes extends EventTarget {
     }
     if ([this.saved, this.trouble, this.unsaved].some((now, at) => now !== before[at])) this.#tell("change");
     if (this.trouble === "signed-out") return;
+    if (!this.trouble) this.#loadOutcomes();
     const due = this.#queue.length || !this.saved;
     this.#timer = setTimeout(() => this.sync(), this.trouble ? RETRY : due ? 0 : this.#interval);
   }
@@ -128,12 +133,36 @@ export class Changes extends EventTarget {
   }
 
   /** Fetches `saved`, and fails as a call does. */
-  async load() {
+  async load({ isIdle = false } = {}) {
     const began = Date.now();
     // At first without the marks of a long document, so that its first page does not wait for them.
-    const { data, tag } = await call(this.saved ? "/workbench" : "/workbench?marks=false", { tag: this.#tag, base: this.#base });
+    const { data, tag } = await call(`/workbench?wait_for_outcomes=false&marks=${Boolean(this.saved)}`, { tag: this.#tag, base: this.#base });
     if (data) this.#interval = Math.max(POLL, IDLE * (Date.now() - began));
-    if (data) [this.saved, this.#tag, this.#applied] = [data, tag, []];
+    // Marks do not turn grey while she does nothing.
+    if (isIdle && data?.outcomes_pending && this.saved?.outcomes.length) this.#outdated = this.saved;
+    else if (data) [this.saved, this.#tag, this.#applied] = [data, tag, []];
+  }
+
+  // It runs beside `sync`, so no decision waits for it. Outcomes come together with their own marks.
+  async #loadOutcomes() {
+    const [shown, appliedBefore] = [this.saved, this.#applied.length];
+    const isDue = shown && (shown.outcomes_pending || shown === this.#outdated);
+    const isAboutToChange = () => !this.#queue.every((entry) => isForeseen(entry.change));
+    if (!isDue || this.#awaitsOutcomes || this.#closed || isAboutToChange()) return;
+    this.#awaitsOutcomes = true;
+    let answer;
+    try {
+      answer = await call("/workbench", { base: this.#base });
+    } catch (error) {
+      if (isFailure(error)) return; // The next `sync` tells of any trouble, and asks again.
+      throw error;
+    } finally {
+      this.#awaitsOutcomes = false;
+    }
+    if (this.saved !== shown || isAboutToChange()) return this.#loadOutcomes(); // It came too late.
+    this.#applied = this.#applied.slice(appliedBefore); // What was confirmed meanwhile may be missing from it.
+    [this.saved, this.#tag] = [answer.data, this.#applied.length ? undefined : answer.tag];
+    this.#tell("change");
   }
 
   async #send() {
@@ -165,8 +194,8 @@ export class Changes extends EventTarget {
 
   // The whole workbench of a long document is large: it is not asked for where the outcome is known.
   async #post(changes) {
-    const known = changes.every(({ op, everywhere, scope }) => LOOKS.includes(op) || (op === "decide" && !everywhere && scope !== "case"));
-    const { data } = await call("/changes", { body: { changes, workbench: !known }, base: this.#base });
+    const known = changes.every(isForeseen);
+    const { data } = await call("/changes", { body: { changes, workbench: !known, wait_for_outcomes: false }, base: this.#base });
     this.#tag = undefined;
     if (data.workbench) [this.saved, this.#applied] = [data.workbench, []];
     else if (data.results.some((result) => result.error || result.conflicts.length || result.notes)) await this.load();

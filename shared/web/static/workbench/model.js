@@ -13,13 +13,14 @@ export const UNREAD = "not read"; // the kind of a spot on a line that no machin
 export const shownState = (thing) => (thing?.state === "open" && thing.needless ? "needless" : thing?.state);
 
 const UNTOLD = { look: "saving", said: "Lockgate will say who reads this once it is saved." };
+export const PENDING = { look: "saving", said: "Lockgate is working out who reads this." };
 const ON_THE_PAGE = ["mark", "box", "spot", "passage"];
 
 // Lockgate tells the outcome of each state that a thing can get. A mark that needs no decision is redacted when it is sent on.
 function findOutcome(view, thing) {
   const state = shownState(thing) === "needless" ? "accepted" : (thing.state ?? "always");
-  const untold = state === "open" ? { ...UNTOLD, look: "open" } : UNTOLD;
-  return view.outcomes[thing.outcomes?.[state]] ?? untold;
+  const untold = view.outcomes_pending ? PENDING : UNTOLD;
+  return view.outcomes[thing.outcomes?.[state]] ?? (state === "open" ? { ...untold, look: "open" } : untold);
 }
 
 function withOutcome(view, thing) {

@@ -186,3 +186,22 @@ def test_the_list_without_javascript_marks_a_withheld_passage(withheld):
     assert "on 2 February 2026 that the curtains stayed shut." in "".join(
         mark.text for mark in marked
     )
+
+
+def test_a_workbench_that_does_not_wait_has_todays_outcomes_or_none(record):
+    """A redaction changes no plan, so its answer has them. A Keep does."""
+
+    def decide(state):
+        mark = record.marks("19 December 2025" if state == "rejected" else "07700 900284")[0]
+        change = {"key": f"key-{state}", "op": "decide", "marks": {mark["id"]: mark["state"]}}
+        body = {"changes": [change | {"state": state}], "wait_for_outcomes": False}
+        return record.ask("POST", "/changes", json=body).json["workbench"]
+
+    first = record.ask("GET", "/workbench?wait_for_outcomes=false").json
+    assert (first["outcomes_pending"], first["outcomes"]) == (True, [])
+    assert first["may_decide"]
+    assert first["marks"] == [mark | {"outcomes": {}} for mark in record.view["marks"]]
+
+    assert decide("accepted") == record.view
+    assert decide("rejected")["outcomes_pending"]
+    assert not record.view["outcomes_pending"]
