@@ -44,7 +44,11 @@ from services.redaction.handlers.reading.detection.longer_names import (
     load_misfits,
     select_answered,
 )
-from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, load_terms
+from services.redaction.handlers.rules.case_table.case_terms import (
+    CaseTerms,
+    load_terms,
+    recall_case_terms,
+)
 from services.redaction.handlers.rules.case_table.confirmations import confirm_row
 from services.redaction.handlers.rules.case_table.following import find_marks, list_open_papers
 from services.redaction.handlers.rules.copies.closing import Closings
@@ -71,6 +75,8 @@ OFFICERS = (
 )
 SECOND_READERS = ("agree", "agree-take-outs", "disagree", "undo")
 """The operations of each. Nobody can undo another's change."""
+_ONLY_READ_TERMS = frozenset({"take-out", "hide", "keep", "agree", "agree-take-outs", "disagree"})
+"""These add no term and change no label, so they can work on the terms that the page showed."""
 _CHANGED = (
     "A colleague has just made a different decision about this. Their decision stands. Look at "
     "it again."
@@ -161,7 +167,11 @@ def _commit(
     with units() as uow:
         for known in uow.find(AppliedChange, id=key):
             return known
-        loaded = load_terms(case, uow, by.vault, entries=[one.label for one in register.entries])
+        entries = [entry.label for entry in register.entries]
+        if op in _ONLY_READ_TERMS:
+            loaded = recall_case_terms(case, entries, uow, by.vault)
+        else:
+            loaded = load_terms(case, uow, by.vault, entries=entries)
         log, now, closings = UndoLog(uow), by.clock.now(), Closings(case, uow)
         deciding = Deciding(key, by.person, now, cast(UnitOfWork, log))
         start_undoing = partial(Undoing, log=log, uow=uow, vault=by.vault)

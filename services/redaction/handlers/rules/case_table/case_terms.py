@@ -49,13 +49,14 @@ from services.redaction.engine.withholding.secret_matching import widen_to_sente
 from services.redaction.handlers.documents.by_document import (
     derive_from_documents,
     derive_from_some,
+    keep_with_case,
 )
 from services.redaction.handlers.documents.case_files import (
     find_kept_files,
     list_documents,
     open_text,
 )
-from services.redaction.handlers.documents.labels import open_labels
+from services.redaction.handlers.documents.labels import open_assigned, open_labels
 from services.redaction.handlers.documents.papers.own_papers import is_paper_file
 from services.redaction.handlers.documents.register.stored_register import SALT, open_salt
 from services.redaction.handlers.documents.sealed_pieces import open_pieces, seal_pieces
@@ -76,6 +77,7 @@ _PURPOSE = "redaction-file-terms"
 _SENTENCE_KEY_LENGTH = 20
 _SENTENCE_REACH = 400  # characters of a sentence on either side of a place
 _CONTEXT = 60  # characters on either side of a place that is a sentence by itself
+_SPOT_COLUMNS = ("item", "picture", "kind", "state", "decided_by")
 _LISTER = Actor("redaction", "list-terms")
 ReadText = Callable[[Item], str]
 
@@ -181,6 +183,46 @@ def load_terms(
     return CaseTerms(record, files, terms, load_decisions(case, uow), words_by_file)
 
 
+class _Gathered(NamedTuple):
+    """The terms of a whole case, with all that they were gathered from."""
+
+    files: list[NotedFile]
+    rules: WordRules
+    rest: tuple[object, ...]
+    loaded: CaseTerms
+
+
+def recall_case_terms(
+    case: str, entries: Collection[str], uow: UnitOfWork, vault: Vault
+) -> CaseTerms:
+    """Return what ``load_terms`` does for a whole case: the same object until any of it changes.
+
+    It is shared, so no term may be added to it, and no label changed.
+    """
+    rules = load_word_rules(case, uow, vault)
+    if not rules.index_key:
+        return load_terms(case, uow, vault, entries=entries)  # As ``load_files`` keeps nothing.
+
+    files = load_files(case, None, uow, vault)
+    rest = (
+        uow.get(CaseRegister, case),
+        set(entries),
+        uow.tally(Spot, _SPOT_COLUMNS, case=case),
+        _list_withdrawn_files(case, uow),
+    )
+    # It is a list of at most one, so that it can be replaced.
+    latest: list[_Gathered] = keep_with_case(case, ("gathered", rules.index_key), list)
+    for known in latest:
+        if known.files is files and known.rules is rules and known.rest == rest:
+            return known.loaded
+
+    loaded = load_terms(case, uow, vault, entries=entries)
+    # A label that is not stored yet may still go to somebody else.
+    if loaded.terms.labeller.assigned == open_assigned(loaded.record, vault):
+        latest[:] = [_Gathered(files, rules, rest, loaded)]
+    return loaded
+
+
 def _select_documents(document: str | Collection[str]) -> set[str] | None:
     """Return the ids of the documents to load, or None for all. An empty collection is none."""
     if not isinstance(document, str):
@@ -197,7 +239,7 @@ def _add_pictures(
 ) -> None:
     """Add the pictures of these files as marks. Equal pictures are one term."""
     where = {"case": case} if documents is None else {"document": documents}
-    counts = uow.tally(Spot, ("item", "picture", "kind", "state", "decided_by"), **where)
+    counts = uow.tally(Spot, _SPOT_COLUMNS, **where)
     for (item_id, picture, kind, state, decided_by), count in counts.items():
         if not picture or item_id not in item_ids:
             continue
@@ -222,7 +264,7 @@ def _add_lasting_terms(terms: Terms, rules: WordRules, uow: UnitOfWork) -> None:
         shown_terms.add(term.id)
         if term.registered:
             registered_fingerprints.update(marks.key.fingerprint for marks in term.marks)
-    withdrawn_files = _list_withdrawn_files(rules.case, uow) | list_twin_items(rules.case, uow)
+    withdrawn_files = _list_withdrawn_files(rules.case, uow)
 
     for item_id, file_words in rules.stored.items():
         for words in file_words:
@@ -242,9 +284,11 @@ def _add_lasting_terms(terms: Terms, rules: WordRules, uow: UnitOfWork) -> None:
 
 
 def _list_withdrawn_files(case: str, uow: UnitOfWork) -> set[str]:
+    """Return the files of withdrawn documents, and those closed as twins of a wrong child's."""
     withdrawn = uow.tally(Review, ("id",), case=case, state=ReviewState.WITHDRAWN)
     documents = [document for (document,) in withdrawn]
-    return {item_id for (item_id,) in uow.tally(Item, ("id",), document=documents)}
+    files = {item_id for (item_id,) in uow.tally(Item, ("id",), document=documents)}
+    return files | list_twin_items(case, uow)
 
 
 def _outlasts_marks(words: HiddenWords, rules: WordRules, *, is_withdrawn: bool) -> bool:
