@@ -34,6 +34,9 @@ class BoardRowSchema(Schema):
     seen = fields.Integer()
     marks = fields.Integer()
     decided = fields.Integer()
+    behind = fields.Boolean(
+        metadata={"description": "It has yet to catch up, so its counts may rise when it is read."}
+    )
     chosen = fields.List(fields.String())
     released = fields.List(fields.String())
     waiting = fields.List(fields.String())
@@ -138,6 +141,7 @@ def _describe(row: Row) -> dict[str, Any]:
         # A program can choose a relative's passages itself, as a second reader.
         "stage": Stage.SECOND_READER if work.stage is Stage.PASSAGES else work.stage,
         **asdict(row.progress),
+        "behind": row.is_behind,
         "chosen": work.copies.wanted,
         "released": work.copies.released,
         "waiting": work.copies.missing,

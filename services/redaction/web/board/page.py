@@ -28,7 +28,7 @@ from services.redaction.handlers.approving.board.work_queue import STAGE_OF, Sta
 from services.redaction.handlers.approving.passages.unasked_copies import list_unasked_copies
 from services.redaction.handlers.documents.papers.own_papers import is_paper
 from services.redaction.web import queue_page
-from services.redaction.web.case_table.page import has_rows_waiting
+from services.redaction.web.case_table.waiting import has_rows_waiting
 from services.redaction.web.desk import Desk
 from services.redaction.web.held_back import explain_held_back
 from services.redaction.web.named import audience_named, documents_named
@@ -238,12 +238,14 @@ def _describe_redaction(
     rows.sort(key=lambda one: _rank(one, me, role))
     number, pages = _choose_page(len(rows))
     manages = may(Action.CASE_MANAGE, Target(case=case))
+    following = queue_page.choose_next(desk, work, role)
     return {
         "case": summary,
         "is_search_late": summary.search and summary.search.is_late(desk.clock.now()),
         "role": role,
-        "table_waits": bool(role) and has_rows_waiting(desk, case),
-        "following": _link_next(desk, work, role),
+        "table_waits": bool(role) and has_rows_waiting(desk, case, board, following),
+        "following": _link_next(desk, following, work, role),
+        "behind": sum(row.is_behind for row in board.rows),
         "unasked": _count_unasked(desk, case) if manages else 0,
         "board": board,
         "rows": rows[(number - 1) * ROWS_AT_ONCE : number * ROWS_AT_ONCE],
@@ -268,9 +270,8 @@ def _describe_redaction(
     }
 
 
-def _link_next(desk: Desk, work: Sequence[Work], role: str) -> str:
+def _link_next(desk: Desk, document: str | None, work: Sequence[Work], role: str) -> str:
     """Return the address at which the present person goes on, or nothing if nothing waits."""
-    document = queue_page.choose_next(desk, work, role)
     if document is None:
         return ""
     with desk.units() as uow:

@@ -10,6 +10,7 @@ from services.redaction.handlers.deciding.case_table.changes import OFFICERS, SE
 from services.redaction.web.case_table.contents import (
     WORDS_SHOWN,
     change_table,
+    count_documents_behind,
     open_roles,
     open_table,
     open_word_list,
@@ -170,6 +171,9 @@ class TableRowSchema(Schema):
     needless = fields.Boolean()
     plain = fields.Boolean()
     unread_sentences = fields.Integer()
+    documents_behind = fields.Integer(
+        metadata={"description": "How many of the case's documents have yet to catch up."}
+    )
     more_sentences = fields.List(fields.Nested(TableSentenceSchema))
     sentences = fields.List(fields.Nested(TableSentenceSchema))
     pictures = fields.List(fields.Nested(TablePictureSchema))
@@ -186,7 +190,11 @@ def blueprint(desk: Desk) -> Blueprint:
         """The people, places, bodies and numbers of a case, doubtful ones first."""
         table = open_table(desk, case)
         roles = open_roles(desk, case, table.rows)
-        return [table.describe(one) | {"role": roles.get(one.id, "")} for one in table.rows]
+        behind = count_documents_behind(desk, case)
+        return [
+            table.describe(row) | {"role": roles.get(row.id, ""), "documents_behind": behind}
+            for row in table.rows
+        ]
 
     @api.get("/rows/<row>")
     @guarded(Action.REDACTION_SEE, get_case_target)
@@ -197,7 +205,8 @@ def blueprint(desk: Desk) -> Blueprint:
         if (found := table.find(row)) is None:
             raise Invalid("row-missing", "There is no such row in this table.")
         role = open_roles(desk, case, [found]).get(row, "")
-        return table.describe(found) | {"role": role} | show_places(desk, table, found)
+        more = {"role": role, "documents_behind": count_documents_behind(desk, case)}
+        return table.describe(found) | more | show_places(desk, table, found)
 
     @api.get("/words")
     @guarded(Action.REDACTION_SEE, get_case_target)

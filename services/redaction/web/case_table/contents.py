@@ -20,6 +20,7 @@ from services.redaction.domain.recipients.policy import Treatment
 from services.redaction.domain.records import CaseRegister, Item, ProposalState, Spot
 from services.redaction.domain.register.entries import EntryKind, Register
 from services.redaction.domain.spans import BY_REGISTERED_WORD, Category
+from services.redaction.handlers.approving.board.behind import list_documents_behind
 from services.redaction.handlers.approving.needless_marks import (
     RecordRecipients,
     list_record_recipients,
@@ -37,6 +38,7 @@ from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_table.case_terms import (
     CaseTerms,
     load_terms,
+    recall_case_terms,
     widen_to_quotation,
 )
 from services.redaction.handlers.rules.case_table.following import find_marks
@@ -85,10 +87,6 @@ class Table:
     def waits_for_second_reader(self, row: Row) -> bool:
         """Return whether a row is to be confirmed. A take-out that changes no copy is not."""
         return row.waits_for_second_reader and not self.is_needless(row)
-
-    def is_in_wanted_record(self, row: Row) -> bool:
-        """Return whether a row has a mark in an agency's record that somebody is to get."""
-        return any(self._get_recipients(marks) for term in row.terms for marks in term.marks)
 
     def is_for_public(self, row: Row) -> bool:
         """Return whether the public is chosen for one of the records that have a row."""
@@ -202,7 +200,7 @@ def open_table(desk: Desk, case: str) -> Table:
     entries = [one.label for one in rules.register.entries]
 
     def load() -> CaseTerms:
-        loaded = load_terms(case, uow, desk.vault, entries=entries)
+        loaded = recall_case_terms(case, entries, uow, desk.vault)
         labeller = loaded.terms.labeller
         if labeller.assigned != open_labels(loaded.record, desk.vault).assigned:
             uow.save(with_labels(loaded.record, labeller, desk.vault))
@@ -225,16 +223,20 @@ def open_table(desk: Desk, case: str) -> Table:
     return replace(table, rows=sorted(rows, key=rank))
 
 
-def glance_at_table(desk: Desk, case: str) -> Table:
-    """Return the rows unsorted, only to tell whether any waits.
+def count_documents_behind(desk: Desk, case: str) -> int:
+    """Return how many documents may add to the table when they are opened."""
+    with desk.units() as uow:
+        return len(list_documents_behind(case, uow, desk.vault))
+
+
+def glance_at_table(desk: Desk, case: str, document: str, recipients: RecordRecipients) -> Table:
+    """Return one document's part of the rows, unsorted, only to tell whether any waits.
 
     Opening the register is logged, so it is left closed. Without it, a row can seem to change a
     copy when it does not, but no row that waits is missed.
     """
     with desk.units() as uow:
-        loaded = load_terms(case, uow, desk.vault)
-        reviews = {review.id: review for review, _item in loaded.files.values()}
-        recipients = list_record_recipients(reviews.values(), CaseRecipients(case, uow))
+        loaded = load_terms(case, uow, desk.vault, document=document)
     rules = CaseRules(case, desk.units, desk.vault, Register())
     return Table(loaded, _list_shown_rows(loaded), {}, rules, recipients)
 

@@ -31,14 +31,15 @@ from services.redaction.web.case_table.api import TableChangeSchema, TableConfir
 from services.redaction.web.case_table.contents import (
     Table,
     change_table,
+    count_documents_behind,
     draw_picture,
-    glance_at_table,
     open_roles,
     open_table,
     open_word_list,
     show_places,
 )
 from services.redaction.web.case_table.place import read_table_place
+from services.redaction.web.case_table.waiting import waits_for_me
 from services.redaction.web.desk import Desk
 from services.redaction.web.named import KINDS_OF_FINDING, documents_named
 from services.redaction.web.undone import describe_undo
@@ -124,31 +125,13 @@ def _change(desk: Desk, case: str, schema: Schema) -> Answer:
     return redirect(url_for("redaction.people_page", case=case, **where, **place), 303)
 
 
-def _waits_for_me(table: Table, row: Row, *, decides: bool, confirms: bool) -> bool:
-    """Return whether the present person has to decide a row, or to confirm a colleague's."""
-    if decides and table.waits_for_officer(row):
-        return True
-    may_confirm = confirms and identity().actor not in row.authors
-    return may_confirm and table.waits_for_second_reader(row)
-
-
-def has_rows_waiting(desk: Desk, case: str) -> bool:
-    """Return whether the present person should go to the table before the agencies' records."""
-    table, target = glance_at_table(desk, case), Target(case=case)
-    decides, confirms = may(Action.REDACTION_DECIDE, target), may(Action.REDACTION_APPROVE, target)
-    rows = filter(table.is_in_wanted_record, table.rows)
-    return any(_waits_for_me(table, row, decides=decides, confirms=confirms) for row in rows)
-
-
 def show_table(desk: Desk, case: str, form: Form) -> str:
     """The page, at the row that is asked for or else the first that waits for this person."""
     table, me, target = open_table(desk, case), identity().actor, Target(case=case)
     decides, confirms = may(Action.REDACTION_DECIDE, target), may(Action.REDACTION_APPROVE, target)
     place = read_table_place(desk, case)
     rows = [row for row in table.rows if place["section"] in {None, row.section}]
-    to_confirm = [
-        row for row in rows if _waits_for_me(table, row, decides=False, confirms=confirms)
-    ]
+    to_confirm = [row for row in rows if waits_for_me(table, row, decides=False, confirms=confirms)]
     together = _select_together(to_confirm)
     one_by_one = {row.id for row in to_confirm} - {row.id for row in together}
     waiting = {
@@ -173,6 +156,7 @@ def show_table(desk: Desk, case: str, form: Form) -> str:
         words_left=sum(word.is_likely for word in open_word_list(desk, case)[0]),
         kinds=KINDS_OF_FINDING | {PICTURE: "Repeated picture"},
         rows=[table.describe(one) | {"role": roles.get(one.id, "")} for one in shown],
+        behind=count_documents_behind(desk, case),
         first=first,
         total=len(rows),
         to_decide=sum(map(table.waits_for_officer, table.rows)),
