@@ -34,9 +34,6 @@ class BoardRowSchema(Schema):
     seen = fields.Integer()
     marks = fields.Integer()
     decided = fields.Integer()
-    behind = fields.Boolean(
-        metadata={"description": "It has yet to catch up, so its counts may rise when it is read."}
-    )
     chosen = fields.List(fields.String())
     released = fields.List(fields.String())
     waiting = fields.List(fields.String())
@@ -54,6 +51,9 @@ class CaseBoardSchema(Schema):
     documents = fields.List(fields.Nested(BoardRowSchema))
     audiences = fields.List(fields.String())
     staff = fields.Dict(keys=fields.String(), values=fields.String())
+    documents_behind = fields.Boolean(
+        metadata={"description": "Documents of the case have yet to catch up, so counts may rise."}
+    )
 
 
 class RecipientsSchema(Schema):
@@ -91,7 +91,12 @@ def blueprint(desk: Desk) -> Blueprint:
         """Every document of the case with its recipients and progress."""
         board = load_board(case, desk.units, desk.vault, with_typed=False)
         rows = [_describe(one) for one in board.rows]
-        return {"documents": rows, "audiences": board.audiences, "staff": board.staff}
+        return {
+            "documents": rows,
+            "audiences": board.audiences,
+            "staff": board.staff,
+            "documents_behind": board.has_documents_behind,
+        }
 
     @api.post("/cases/<case>/recipients")
     @guarded(Action.REDACTION_ALLOCATE, get_case_target)
@@ -141,7 +146,6 @@ def _describe(row: Row) -> dict[str, Any]:
         # A program can choose a relative's passages itself, as a second reader.
         "stage": Stage.SECOND_READER if work.stage is Stage.PASSAGES else work.stage,
         **asdict(row.progress),
-        "behind": row.is_behind,
         "chosen": work.copies.wanted,
         "released": work.copies.released,
         "waiting": work.copies.missing,

@@ -245,7 +245,7 @@ def _describe_redaction(
         "role": role,
         "table_waits": bool(role) and has_rows_waiting(desk, case, board, following),
         "following": _link_next(desk, following, work, role),
-        "behind": sum(row.is_behind for row in board.rows),
+        "behind": board.has_documents_behind,
         "unasked": _count_unasked(desk, case) if manages else 0,
         "board": board,
         "rows": rows[(number - 1) * ROWS_AT_ONCE : number * ROWS_AT_ONCE],

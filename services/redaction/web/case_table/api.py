@@ -10,7 +10,7 @@ from services.redaction.handlers.deciding.case_table.changes import OFFICERS, SE
 from services.redaction.web.case_table.contents import (
     WORDS_SHOWN,
     change_table,
-    count_documents_behind,
+    is_table_behind,
     open_roles,
     open_table,
     open_word_list,
@@ -171,8 +171,8 @@ class TableRowSchema(Schema):
     needless = fields.Boolean()
     plain = fields.Boolean()
     unread_sentences = fields.Integer()
-    documents_behind = fields.Integer(
-        metadata={"description": "How many of the case's documents have yet to catch up."}
+    documents_behind = fields.Boolean(
+        metadata={"description": "Documents of the case have yet to catch up, so counts may rise."}
     )
     more_sentences = fields.List(fields.Nested(TableSentenceSchema))
     sentences = fields.List(fields.Nested(TableSentenceSchema))
@@ -190,7 +190,7 @@ def blueprint(desk: Desk) -> Blueprint:
         """The people, places, bodies and numbers of a case, doubtful ones first."""
         table = open_table(desk, case)
         roles = open_roles(desk, case, table.rows)
-        behind = count_documents_behind(desk, case)
+        behind = is_table_behind(desk, case)
         return [
             table.describe(row) | {"role": roles.get(row.id, ""), "documents_behind": behind}
             for row in table.rows
@@ -205,7 +205,7 @@ def blueprint(desk: Desk) -> Blueprint:
         if (found := table.find(row)) is None:
             raise Invalid("row-missing", "There is no such row in this table.")
         role = open_roles(desk, case, [found]).get(row, "")
-        more = {"role": role, "documents_behind": count_documents_behind(desk, case)}
+        more = {"role": role, "documents_behind": is_table_behind(desk, case)}
         return table.describe(found) | more | show_places(desk, table, found)
 
     @api.get("/words")

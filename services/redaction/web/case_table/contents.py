@@ -20,7 +20,7 @@ from services.redaction.domain.recipients.policy import Treatment
 from services.redaction.domain.records import CaseRegister, Item, ProposalState, Spot
 from services.redaction.domain.register.entries import EntryKind, Register
 from services.redaction.domain.spans import BY_REGISTERED_WORD, Category
-from services.redaction.handlers.approving.board.behind import list_documents_behind
+from services.redaction.handlers.approving.board.behind import has_documents_behind
 from services.redaction.handlers.approving.needless_marks import (
     RecordRecipients,
     list_record_recipients,
@@ -223,10 +223,10 @@ def open_table(desk: Desk, case: str) -> Table:
     return replace(table, rows=sorted(rows, key=rank))
 
 
-def count_documents_behind(desk: Desk, case: str) -> int:
-    """Return how many documents may add to the table when they are opened."""
+def is_table_behind(desk: Desk, case: str) -> bool:
+    """Return whether a document may add to the table when it is opened."""
     with desk.units() as uow:
-        return len(list_documents_behind(case, uow, desk.vault))
+        return has_documents_behind(case, uow, desk.vault)
 
 
 def glance_at_table(desk: Desk, case: str, document: str, recipients: RecordRecipients) -> Table:

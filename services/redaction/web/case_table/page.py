@@ -31,8 +31,8 @@ from services.redaction.web.case_table.api import TableChangeSchema, TableConfir
 from services.redaction.web.case_table.contents import (
     Table,
     change_table,
-    count_documents_behind,
     draw_picture,
+    is_table_behind,
     open_roles,
     open_table,
     open_word_list,
@@ -156,7 +156,7 @@ def show_table(desk: Desk, case: str, form: Form) -> str:
         words_left=sum(word.is_likely for word in open_word_list(desk, case)[0]),
         kinds=KINDS_OF_FINDING | {PICTURE: "Repeated picture"},
         rows=[table.describe(one) | {"role": roles.get(one.id, "")} for one in shown],
-        behind=count_documents_behind(desk, case),
+        behind=is_table_behind(desk, case),
         first=first,
         total=len(rows),
         to_decide=sum(map(table.waits_for_officer, table.rows)),

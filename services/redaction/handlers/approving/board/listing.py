@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from services.redaction.domain.copies.file_titles import FileTitle
 from services.redaction.domain.records import UNDER_REVIEW, Review, ReviewState
-from services.redaction.handlers.approving.board.behind import list_documents_behind
+from services.redaction.handlers.approving.board.behind import has_documents_behind
 from services.redaction.handlers.approving.board.work_queue import (
     STAGE_OF,
     Progress,
@@ -35,16 +35,12 @@ CHOSEN, LACKING, NOT_CHOSEN = "chosen", "lacking", "not-chosen"
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One document. ``typed`` is the title that an officer gave the first of its files.
-
-    The marks of one that ``is_behind`` may change when somebody opens it.
-    """
+    """One document. ``typed`` is the title that an officer gave the first of its files."""
 
     work: Work
     progress: Progress
     title: DocumentTitle
     typed: str = ""
-    is_behind: bool = False
 
     @property
     def id(self) -> str:
@@ -74,6 +70,7 @@ class Board:
     rows: Sequence[Row]
     audiences: Sequence[str]
     staff: Mapping[str, str]
+    has_documents_behind: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,13 +119,13 @@ def load_board(case: str, units: UnitOfWorkFactory, vault: Vault, *, with_typed:
         open_reviews = [review for review in reviews if review.state is ReviewState.PROPOSED]
         needless = list_needless_marks(list_record_recipients(open_reviews, recipients), uow, vault)
         progress = measure_progress(reviews, uow, needless)
-        behind = list_documents_behind(case, uow, vault)
+        is_behind = has_documents_behind(case, uow, vault)
         titles = uow.find(FileTitle, case=case, order_by="id", descending=True)
     current = {(one.id, one.version) for one in reviews if with_typed and one.state in UNDER_REVIEW}
     sealed = {one.document: one.sealed for one in titles if (one.document, one.version) in current}
     typed = _open_titles(case, sealed, vault)
     rows = [
-        Row(one, progress[key], recipients.get_title(key), typed.get(key, ""), key in behind)
+        Row(one, progress[key], recipients.get_title(key), typed.get(key, ""))
         for one in work
         for key in [one.review.id]
     ]
@@ -136,7 +133,7 @@ def load_board(case: str, units: UnitOfWorkFactory, vault: Vault, *, with_typed:
     audiences.update(whom for one in work for whom in one.copies.wanted)
     audiences.update("PUBLIC" for one in reviews if recipients.is_offered(one.id, "PUBLIC"))
     staff = {one.person: one.role for one in recipients.members if one.role in STAGE_OF}
-    return Board(rows, sort_audiences(audiences), staff)
+    return Board(rows, sort_audiences(audiences), staff, is_behind)
 
 
 def _open_titles(case: str, sealed: Mapping[str, bytes], vault: Vault) -> dict[str, str]:

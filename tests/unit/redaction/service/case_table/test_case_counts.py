@@ -112,13 +112,10 @@ def test_both_pages_and_their_answers_say_that_a_document_has_yet_to_catch_up(ta
 
     def read_all():
         pages = [table.site.browser(OFFICER).get(page) for page in (BOARD, PAGE)]
-        documents = ask(table.site, OFFICER, "GET", BOARD, 200)["documents"]
-        return (
-            ["1 document has yet to catch up" in page for page in pages],
-            [document["id"] for document in documents if document["behind"]],
-            {row["documents_behind"] for row in table.ask("GET")},
-        )
+        answers = [ask(table.site, OFFICER, "GET", BOARD, 200), *table.ask("GET")]
+        said = {"have yet to catch up" in page for page in pages}
+        return said | {answer["documents_behind"] for answer in answers}
 
-    assert read_all() == ([True, True], ["four"], {1})
+    assert read_all() == {True}
     assert Bench(table.site, "four").view
-    assert read_all() == ([False, False], [], {0})
+    assert read_all() == {False}
