@@ -86,7 +86,8 @@ from services.redaction.handlers.reading.versions.version_before import (
 )
 from services.redaction.handlers.rules.case_table.case_terms import store_words
 from services.redaction.handlers.rules.case_table.following import end_outdated_keeps
-from services.redaction.handlers.rules.names.namesakes import identify_proposals, note_longer_names
+from services.redaction.handlers.rules.names.namesakes import note_new_document
+from services.redaction.handlers.rules.names.resolving import identify_proposals
 from services.redaction.handlers.rules.names.search import search_new_files
 from services.redaction.handlers.rules.reconciling import compare_copies, reconcile_change
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
@@ -504,11 +505,11 @@ def _join_case(document: _ReadDocument, now: datetime, uow: UnitOfWork, vault: V
     """Give the case this document's names and words, and take the decisions on pages they share."""
     review, comparison = document.review, document.comparison
     uow.add_all(document.name_findings)
-    comparison.add_files(list_printed_files(review.case, uow))  # Those that were read meanwhile.
-    uow.add_all(comparison.copies)
-    carry_over(comparison.copies, comparison.words, uow)
     for file in document.files:
         if file.reading and file.item.state == "read":
             store_words(file.item, file.reading.text, uow, vault)
-    note_longer_names(review, uow, vault)
+    note_new_document(review, uow, vault)
+    comparison.add_files(list_printed_files(review.case, uow))  # Those that were read meanwhile.
+    uow.add_all(comparison.copies)
+    carry_over(comparison.copies, comparison.words, uow)
     end_outdated_keeps(review, now, uow, vault)
