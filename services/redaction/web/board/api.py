@@ -51,6 +51,9 @@ class CaseBoardSchema(Schema):
     documents = fields.List(fields.Nested(BoardRowSchema))
     audiences = fields.List(fields.String())
     staff = fields.Dict(keys=fields.String(), values=fields.String())
+    documents_behind = fields.Boolean(
+        metadata={"description": "Documents of the case have yet to catch up, so counts may rise."}
+    )
 
 
 class RecipientsSchema(Schema):
@@ -88,7 +91,12 @@ def blueprint(desk: Desk) -> Blueprint:
         """Every document of the case with its recipients and progress."""
         board = load_board(case, desk.units, desk.vault, with_typed=False)
         rows = [_describe(one) for one in board.rows]
-        return {"documents": rows, "audiences": board.audiences, "staff": board.staff}
+        return {
+            "documents": rows,
+            "audiences": board.audiences,
+            "staff": board.staff,
+            "documents_behind": board.has_documents_behind,
+        }
 
     @api.post("/cases/<case>/recipients")
     @guarded(Action.REDACTION_ALLOCATE, get_case_target)
