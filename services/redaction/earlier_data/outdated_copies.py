@@ -18,7 +18,6 @@ from services.redaction.domain.repeats.repeated_pages import find_stretches, lis
 from services.redaction.domain.withholding.secret_records import SecretSearch
 from services.redaction.domain.withholding.withheld import Passage, list_unnamed
 from services.redaction.earlier_data.decisions import adopt_older_decisions, has_older_decisions
-from services.redaction.earlier_data.resolved_names import adopt_resolved_files
 from services.redaction.handlers.documents.case_files import list_documents, list_files, pass_over
 from services.redaction.handlers.documents.papers.own_papers import (
     list_altered_papers,
@@ -32,7 +31,7 @@ from services.redaction.handlers.rules.copies.closing import (
     announce_closed,
 )
 from services.redaction.handlers.rules.names.search import index_file
-from services.redaction.handlers.rules.reconciling import catch_up_documents
+from services.redaction.handlers.rules.reconciling import search_documents
 from services.redaction.handlers.rules.repeats.checked_pages import reopen_unseen
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -80,9 +79,8 @@ def apply_todays_rules(case: str, uow: UnitOfWork, vault: Vault) -> tuple[str, .
     with ignore_destroyed_key():
         if has_older_decisions(case, uow):
             adopt_older_decisions(case, uow, vault)
-    adopt_resolved_files(case, uow, vault)
     changed_at = uow.get(CaseRegister, case).changed_at
-    catch_up_documents(case, list_documents(case, uow), uow, vault, changed_at)
+    search_documents(case, list_documents(case, uow), uow, vault, changed_at)
     return closings.list_ids()
 
 

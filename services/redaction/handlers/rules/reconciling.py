@@ -122,6 +122,15 @@ def catch_up_documents(
     return has_changed
 
 
+def search_documents(
+    case: str, documents: Collection[str], uow: UnitOfWork, vault: Vault, at: datetime
+) -> None:
+    """Do what ``catch_up_documents`` does, but leave the resolving of names to a worker."""
+    touched, _marks = _follow_decisions(case, documents, documents, at, uow, vault)
+    _compare(case, touched, uow, vault)
+    ask_worker(case, touched, uow)
+
+
 def compare_copies(
     case: str,
     documents: Collection[str],
