@@ -112,7 +112,7 @@ def list_with_secret_words(rules: WordRules, uow: UnitOfWork) -> set[str]:
 
 def list_with_names_of(papers: Collection[str], case: str, uow: UnitOfWork) -> set[str]:
     """Return the documents that may hold, without a mark, a name that one of some papers gives."""
-    keys = set()
+    keys: set[int] = set()
     for (names,) in uow.tally(FileFindings, ("names",), document=tuple(papers)):
         keys.update(unpack_numbers(names)[::2])
     if not keys:

@@ -311,8 +311,8 @@ def search_new_files(
         search = _Search.run(item, reading, findings, names, taken_words, salt)
         own_marks = [mark for mark in standing if mark.item == item.id]
         searched, marks = search.propose(findings, own_marks)
-        if must_search_again:
-            searched = replace(searched, taken="")
+        if must_search_again and searched.taken:
+            searched = replace(searched, taken=_OUTDATED)
         all_findings.append(searched)
         new_marks.extend(marks)
     return all_findings, new_marks
