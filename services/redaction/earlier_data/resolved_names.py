@@ -96,6 +96,7 @@ def _may_hide_namesake(file: NotedFile, uow: UnitOfWork, vault: Vault) -> bool:
     """
     matches = [(key, words) for key, words in _list_names(file) if key.detector == NAME]
     long_matches = [(key, words) for key, words in matches if len(words) > _FIRST_AND_LAST]
+    long_matches = [(key, words) for key, words in long_matches if not _runs_on(file, key)]
     if not long_matches or not is_source(file.item):
         return False
     register = open_register(uow.get(CaseRegister, file.item.case), vault, SEARCHER).register
@@ -104,6 +105,13 @@ def _may_hide_namesake(file: NotedFile, uow: UnitOfWork, vault: Vault) -> bool:
         if entry and describe_entry(entry).may_be_namesake(words):
             return True
     return False
+
+
+def _runs_on(file: NotedFile, key: MarkKey) -> bool:
+    """Return whether an early release's mark took in the word after a name: "Liam Doyle will"."""
+    assert file.words is not None
+    written = file.words.get_words(key)
+    return written[0].isupper() and written.split()[-1].islower()
 
 
 def _list_names(file: NotedFile) -> Iterator[tuple[MarkKey, tuple[str, ...]]]:
