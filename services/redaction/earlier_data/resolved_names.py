@@ -59,7 +59,8 @@ def _list_bearers(files: Sequence[NotedFile]) -> dict[str, list[Person]]:
     for file in files:
         kept = {marks.key.start for marks in file.marks if marks.state is ProposalState.REJECTED}
         if file.words:
-            people.update(read_people(file.words, kept))
+            named = read_people(file.words, kept)
+            people.update(person for person, is_kept in named if not is_kept)
     bearers = defaultdict(list)
     for person in sorted(people):
         for word in person.list_words():

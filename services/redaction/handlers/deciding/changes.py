@@ -313,15 +313,27 @@ def find_new_secrets(made: AppliedChange, uow: UnitOfWork) -> list[str]:
     return sorted(name_words(made.case, value) for (value,) in values)
 
 
+def _list_new_doubts(marks: Sequence[Proposal], change: Change) -> set[str]:
+    """Return the names that may mean several people, although the screen did not ask who.
+
+    ``asked`` are the marks for which it did. A program that does not say decides them all.
+    """
+    if "asked" not in change:
+        return set()
+    doubts = {mark.id for mark in marks if mark.candidates and mark.state is ProposalState.OPEN}
+    return doubts.difference(change["asked"])
+
+
 def _decide(work: _Work, change: Change) -> int:
     seen, state, by = change["marks"], change["state"], work.by
     named = work.marks(list(seen))
     spreads = change["everywhere"] or change.get("scope") == "case"
     unseen = [one for one in named if spreads and one.state not in {state, seen[one.id]}]
     wanted, deciders = [], find_deciders(unseen, work.uow, by.vault)
+    unasked = _list_new_doubts(named, change)
     for mark in named:
         standing = replace(mark, decided_by=deciders.get(mark.id, mark.decided_by))
-        if is_overtaken(standing, seen[mark.id], state, by.person):
+        if is_overtaken(standing, seen[mark.id], state, by.person) or mark.id in unasked:
             work.conflicts.append(mark.id)
         elif change.get("scope") == "here" and _follows_taking_out(mark, state):
             work.uow.save(replace(mark, decided_by=by.person, decided_at=by.clock.now()))

@@ -57,6 +57,8 @@ _ARGUMENTS: Mapping[str, dict[str, Field]] = {
         "state": fields.Enum(ProposalState, by_value=True, required=True),
         "everywhere": _EVERYWHERE,
         "scope": fields.String(validate=validate.OneOf(("case", "here"))),
+        # The marks that the screen showed with "Who is this?". Any other doubt is a conflict.
+        "asked": fields.List(_id(), validate=validate.Length(0, _MOST_MARKS)),
     },
     "label": {
         "marks": _many(_id()),

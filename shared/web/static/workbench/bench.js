@@ -309,7 +309,9 @@ export class Bench {
     const first = `“${shortened(mark.value?.text ?? described(this, mark).title, 40)}”: ${STATES[mark.state].toLowerCase()}`;
     const rest = ids.length > 1 ? `, and ${ids.length - 1} more` : "";
     const onclick = () => this.guide.step(1, this.view.ordered.filter((thing) => ids.includes(thing.id)));
-    this.warn(`A colleague decided differently, and their decision stands. ${first}${rest}.`, el("button", { type: "button", onclick }, "Show"));
+    const isNewDoubt = mark.state === "open" && mark.candidates;
+    const why = isNewDoubt ? "This name now fits more than one person, so say who is meant." : "A colleague decided differently, and their decision stands.";
+    this.warn(`${why} ${first}${rest}.`, el("button", { type: "button", onclick }, "Show"));
   }
 
   /** Goes on. A place that was to be looked at has been, once the officer goes on from it. */

@@ -153,6 +153,7 @@ export const alike = (view, mark) =>
 export const decision = (marks, state, reach = {}) => ({
   op: "decide",
   marks: Object.fromEntries(marks.map((mark) => [mark.id, mark.state])),
+  asked: marks.filter((mark) => mark.candidates).map((mark) => mark.id),
   state,
   ...reach,
 });

@@ -51,6 +51,7 @@ from services.redaction.handlers.rules.case_table.case_terms import (
 )
 from services.redaction.handlers.rules.case_table.confirmations import confirm_row
 from services.redaction.handlers.rules.case_table.following import find_marks, list_open_papers
+from services.redaction.handlers.rules.catching_up import catch_up
 from services.redaction.handlers.rules.copies.closing import Closings
 from services.redaction.handlers.rules.names.answers import is_one_question
 from services.redaction.handlers.rules.reconciling import reconcile_change
@@ -152,7 +153,30 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
     if typed := [one for one in (change.get("label"), change.get("role")) if one]:
         labels.check_label("\n".join(typed), register)
         refuse_secret_labels(case, typed, "label-identifies", units, by.vault)
+    if change["op"] in {"keep", "agree"}:
+        catch_up(case, _list_showing(case, change, register, units, by), units, by.vault)
     return run_reading_ahead(partial(_commit, case, change, by, register, units), units, by.vault)
+
+
+def _list_showing(
+    case: str, change: Change, register: Register, units: UnitOfWorkFactory, by: Officer
+) -> set[str]:
+    """Return the documents in which a Keep, or the agreement to one, would show a person's name.
+
+    They must catch up first. A short name in one of them may by now be somebody else's, and
+    nobody asks who is meant by a name that is kept.
+    """
+    with units() as uow:
+        entries = [entry.label for entry in register.entries]
+        loaded = recall_case_terms(case, entries, uow, by.vault)
+    documents = set()
+    for row in loaded.rows:
+        if row.id != change["row"] or row.category not in PEOPLE:
+            continue
+        if change["op"] == "keep" or row.state is RowState.KEPT:
+            items = {marks.key.item for term in row.terms for marks in term.marks}
+            documents.update(loaded.files[item][0].id for item in items)
+    return documents
 
 
 def _commit(

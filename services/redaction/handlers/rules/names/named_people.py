@@ -6,6 +6,7 @@ from functools import partial
 from itertools import chain
 from typing import NamedTuple
 
+from services.redaction.detectors.people.everybody import ALSO_KNOWN
 from services.redaction.detectors.registered.name_fit import Person
 from services.redaction.domain.case_table.terms import FileWords
 from services.redaction.domain.detection.overlap import PEOPLE
@@ -45,11 +46,20 @@ def list_people_elsewhere(
     return set[Person]().union(*(by_file[item] for item in by_file if item not in items))
 
 
-def read_people(words: FileWords, kept_starts: Collection[int]) -> Iterator[Person]:
-    """Yield the people whom a file names in full, unless an officer kept every such mention."""
+def read_people(words: FileWords, kept_starts: Collection[int]) -> Iterator[tuple[Person, bool]]:
+    """Yield each person whom a file names in full, and whether an officer kept every mention."""
     for (entry, form, names, cues, post), starts in words.people or ():
-        if any(start not in kept_starts for start in starts):
-            yield Person(entry, form, tuple(map(tuple, names)), tuple(cues), post)
+        person = Person(entry, form, tuple(map(tuple, names)), tuple(cues), post)
+        yield person, all(start in kept_starts for start in starts)
+
+
+def _may_be_meant(person: Person, *, is_kept: bool) -> bool:
+    """Return whether a short name elsewhere may mean somebody.
+
+    A kept "Harry Potter" may be nobody. But a title or a post shows that "Mrs Joan Tate" is a
+    person, and without her every "Mrs Tate" would be taken for her namesake.
+    """
+    return not is_kept or bool(person.post or set(person.cues) - {ALSO_KNOWN})
 
 
 def _load_by_document(
@@ -69,7 +79,8 @@ def _load_by_document(
 
     by_document: dict[str, _ByFile] = defaultdict(dict)
     for item_id, words in words_by_file.items():
-        people = frozenset(read_people(words, kept_starts[item_id]))
+        named = read_people(words, kept_starts[item_id])
+        people = frozenset(person for person, kept in named if _may_be_meant(person, is_kept=kept))
         by_document[items[item_id].document][item_id] = people
     return by_document
 

@@ -8,9 +8,11 @@ from services.redaction.handlers.documents import by_document
 from services.redaction.handlers.rules.case_table import case_terms
 from services.redaction.handlers.rules.names import namesakes, resolving
 from tests.builders.redaction.case_names import open_site, upload
+from tests.builders.redaction.case_table import CaseTable
 from tests.builders.redaction.older_cases import convert, forget_namesakes, mark_as_older
 from tests.builders.redaction.random_case import FAMILY
 from tests.builders.redaction.room import CASE
+from tests.builders.redaction.workbench import Bench
 
 pytestmark = pytest.mark.rules_alone
 
@@ -65,3 +67,49 @@ def test_an_upgrade_reopens_nothing_until_a_namesake_arrives(site, monkeypatch):
 
     upload(site, namesake="Then Owen Holt rang.")
     assert site.review("note").state is ReviewState.PROPOSED
+
+
+SHORT = "Mrs Tate rang to say that she hit the baby."
+JOAN = "Mrs Joan Tate, the head of service, chaired the meeting."
+HILARY = "Mrs Hilary Tate is the aunt who lives with the child."
+
+
+def is_asked_who(site, document: str) -> bool:
+    """Whether the document's one name waits for the officer to say who is meant."""
+    [mark] = Bench(site, document).marks("Mrs Tate")
+    return mark["state"] == "open" and len(mark.get("candidates", ())) == 2
+
+
+@pytest.mark.parametrize("arrives", ["before the keep", "before the agreement"])
+def test_a_kept_row_takes_along_no_name_that_may_be_a_newcomers(site, arrives):
+    """Nobody has opened the document, so the table still had its short name in that row."""
+    table = CaseTable(site)
+    table.upload(short=SHORT, joan=JOAN)
+    if arrives == "before the keep":
+        table.upload(hilary=HILARY)
+    table.do("keep", "Mrs Joan Tate")
+    if arrives == "before the agreement":
+        table.upload(hilary=HILARY)
+    table.second.do("agree", "Mrs Joan Tate", reason="identifies-nobody")
+    assert is_asked_who(site, "short")
+
+
+def test_somebody_whose_name_was_kept_may_still_be_meant_by_a_short_one(site):
+    """Otherwise what she did would be put down to her namesake."""
+    table = CaseTable(site)
+    table.upload(joan=JOAN)
+    table.keep("Mrs Joan Tate")
+    table.upload(hilary=HILARY, short=SHORT)
+    assert is_asked_who(site, "short")
+
+
+@pytest.mark.parametrize("state", ["accepted", "rejected"])
+def test_a_press_does_not_answer_a_question_that_the_screen_did_not_show(site, state):
+    """The namesake arrived while the workbench was open."""
+    upload(site, joan=JOAN, short=SHORT)
+    bench = Bench(site, "short")
+    [mark] = bench.marks("Mrs Tate")
+    upload(site, hilary=HILARY)
+    result = bench.do("decide", marks={mark["id"]: "open"}, state=state, asked=[])
+    assert result["conflicts"] == [mark["id"]]
+    assert is_asked_who(site, "short")
