@@ -8,6 +8,7 @@ from itertools import count
 import pytest
 
 from services.redaction.domain.copies.approved import ApprovedCopy
+from services.redaction.handlers.documents.case_files import list_documents
 from services.redaction.handlers.reading.register import registers
 from services.redaction.handlers.rules.copies import today
 from services.redaction.handlers.rules.reconciling import compare_copies, reconcile_change
@@ -111,7 +112,8 @@ def test_no_other_change_pays_for_an_added_person(case, monkeypatch):
     openings = watch_openings(case, monkeypatch)
 
     with case.exchange.units() as uow:
-        reconcile_change(case.id, None, uow, case.exchange.vault, case.exchange.clock.now())
+        documents = list_documents(case.id, uow)
+        reconcile_change(case.id, documents, uow, case.exchange.vault, case.exchange.clock.now())
         uow.commit()
     case.list_questions("plain", "partners")
 

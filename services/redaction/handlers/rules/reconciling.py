@@ -93,9 +93,12 @@ def reconcile_change(
     ``compare_copies`` says, and a worker is asked to do the rest. Only the document ``at_hand``
     is searched, and those of ``documents`` that cannot wait. Return the marks that changed.
     """
+    if ahead:
+        # What was read ahead of a document holds only until its marks follow.
+        _compare(case, set(), uow, vault, held_to_register, ahead)
     to_search = list_urgent(case, uow, among=documents) | ({at_hand} if at_hand else set())
     touched, changed_marks = _follow_decisions(case, documents, to_search, at, uow, vault)
-    _compare(case, touched, uow, vault, held_to_register, ahead)
+    _compare(case, touched, uow, vault, held_to_register)
     ask_worker(case, touched, uow)
     return changed_marks
 
