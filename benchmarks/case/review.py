@@ -15,6 +15,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
+from http import HTTPStatus
 from itertools import cycle
 from typing import Any
 
@@ -287,9 +288,15 @@ class Review:
         if answers:
             body = {"audiences": audiences, "answers": answers}
             _call(approver, "POST", f"{place}/risks", json=body)
-        _retry(partial(read_copies, approver, place, audiences))
+        if self._offers_copies(place):
+            _retry(partial(read_copies, approver, place, audiences))
         _call(approver, "POST", f"{place}/approvals", json={"audiences": audiences})
         return []
+
+    def _offers_copies(self, place: str) -> bool:
+        """Release 0.7.0 gives a program no copies to read before it approves them."""
+        answer = self.story.players["approver"].attempt("GET", f"{place}/copies")
+        return answer.status_code != HTTPStatus.NOT_FOUND
 
     def _await_editions(
         self, approved: set[str], keys: Sequence[str] = tuple(RECIPIENTS)

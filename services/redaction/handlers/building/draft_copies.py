@@ -4,7 +4,7 @@ A draft is not signed, proved or stored. Whatever is still undecided is hidden i
 """
 
 import hashlib
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import cached_property, partial
@@ -18,6 +18,7 @@ from services.redaction.domain.withholding.withheld import is_everything
 from services.redaction.editions.pages.drawing.pixels import Region
 from services.redaction.engine.copies import pipeline
 from services.redaction.engine.copies.proved_pictures import ProvedPictures, find_places
+from services.redaction.engine.proving.grounds import list_typed_pages
 from services.redaction.handlers.building.editions import build_draft, plan_draft, reserved_labels
 from services.redaction.handlers.documents.reviews import current_items, open_reading
 from shared.domain.copies.audience import Audience
@@ -30,6 +31,7 @@ from shared.reader.pages import Page
 from shared.reader.released import released_pages, released_picture
 
 _BYTES_FOR_A_WORD = 250
+_TYPED_AT_ONCE = 10  # as many pages as a second reader is shown at once
 _ROOM = 96 * 1024 * 1024
 
 
@@ -59,8 +61,9 @@ class Drafter:
 class DraftCopy:
     """A file's copy as it would be built now. Building raises what ``pipeline.build`` raises.
 
-    A copy that keeps the source's pages can be long and slow to paint, so each of those *printed*
-    pages is built alone. Its other pages, or all the pages of a typeset copy, are built together.
+    A copy that keeps the source's pages can be long and slow to paint, so those *printed* pages are
+    built only when they are asked for. Its other pages, or all the pages of a typeset copy, are
+    built together.
     """
 
     def __init__(self, item: Item, audience: Audience, drafter: Drafter) -> None:
@@ -152,8 +155,9 @@ class DraftCopy:
         self._require_page(number)
         if number > self.printed_count:
             return self.typeset_pages[number - self.printed_count - 1]
-        [page] = self._keep(f"words {number}", lambda: self._read(self._build_printed(number), 1))
-        return self._renumber(page, number)
+        run = self._list_built_with(number)
+        pages = self._keep(f"words {run}", lambda: self._read(self._build_printed(run), len(run)))
+        return self._renumber(pages[run.index(number)], number)
 
     def draw_page(self, number: int) -> bytes:
         """Return a page of a PDF as a PNG. Raises Invalid ``page-missing``."""
@@ -163,7 +167,8 @@ class DraftCopy:
         if number > self.printed_count:
             built, number = self.build_typeset(), number - self.printed_count
         else:
-            built, number = self._build_printed(number), 1
+            run = self._list_built_with(number)
+            built, number = self._build_printed(run), run.index(number) + 1
         return released_picture(self._drafter.sandbox, BytesSource(built), number)
 
     def _require_page(self, number: int) -> None:
@@ -190,9 +195,20 @@ class DraftCopy:
             return self._keep("closing", build)
         return self._keep("whole", self._build_with_pictures)
 
-    def _build_printed(self, number: int) -> bytes:
-        """Return a file that begins with this printed page."""
-        return self._keep(f"page {number}", partial(self._build, [number]))
+    def _list_built_with(self, number: int) -> tuple[int, ...]:
+        """Return the printed pages that are built along with one, and that page itself.
+
+        A scanned page is painted alone. Most of a typed page's cost lies in opening its file and
+        its fonts, so typed pages share that with their neighbours.
+        """
+        first = number - (number - 1) % _TYPED_AT_ONCE
+        typed = (page.number for page in list_typed_pages(self.reading))
+        run = tuple(other for other in typed if first <= other < first + _TYPED_AT_ONCE)
+        return run if number in run else (number,)
+
+    def _build_printed(self, numbers: tuple[int, ...]) -> bytes:
+        """Return a file that begins with these printed pages."""
+        return self._keep(f"pages {numbers}", partial(self._build, numbers))
 
     def _build_with_pictures(self) -> bytes:
         has_logo = self.wanted.paper and self.wanted.paper.publisher.logo
@@ -200,11 +216,12 @@ class DraftCopy:
             return self._build()
         with ProvedPictures() as pictures:
             for part, figure in self.figures.items():
-                pictures.add(part, figure._build_printed(1))  # noqa: SLF001 - another draft
+                pictures.add(part, figure._build_printed((1,)))  # noqa: SLF001 - another draft
             return self._build(pictures=pictures)
 
-    def _build(self, pages: Sequence[int] = (), pictures: ProvedPictures | None = None) -> bytes:
+    def _build(self, pages: tuple[int, ...] = (), pictures: ProvedPictures | None = None) -> bytes:
         drafter = self._drafter
+        grounds_key = (self.item.id, self.item.reading, "grounds", pages)
         return build_draft(
             self.item,
             self.reading,
@@ -215,6 +232,7 @@ class DraftCopy:
             actor=drafter.actor,
             pages=pages,
             pictures=pictures,
+            keep_grounds=partial(drafter.cache.get, grounds_key),
         )
 
     def _keep[T](self, what: str, make: Callable[[], T]) -> T:

@@ -91,6 +91,7 @@ from shared.domain.errors import Corrupt, Invalid
 from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry
 from shared.ports.sandbox import Sandbox
+from shared.ports.source import BytesSource
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, SealedObject, Vault
 from shared.sealed.edition_pictures import PICTURE_SUFFIX
@@ -506,8 +507,12 @@ def build_draft(
     actor: Actor,
     pages: Sequence[int] = (),
     pictures: ProvedPictures | None = None,
+    keep_grounds: Callable[[Callable[[], bytes]], bytes] = lambda draw: draw(),
 ) -> bytes:
-    """Build the edition of ``plan_draft``: only these ``pages``, if it keeps the source's."""
+    """Build the edition of ``plan_draft``: only these ``pages``, if it keeps the source's.
+
+    Their grounds are the same for every recipient, so ``keep_grounds`` may spare drawing them.
+    """
     is_paged = pipeline.is_paged(reading, wanted)
     dpi = choose_dpi(reading, pipeline.DPI)
     if pages and is_paged:
@@ -519,7 +524,13 @@ def build_draft(
         pages = [page.number for page in chosen]
 
     render = _make_renderer(item, vault, sandbox, actor, dpi, pages)
-    grounds = _draw_grounds(item, reading, vault, sandbox, actor, dpi) if is_paged else None
+
+    def dump_grounds() -> bytes:
+        drawn = _draw_grounds(item, reading, vault, sandbox, actor, dpi)
+        return b"".join(drawn.dump()) if drawn else b""
+
+    dumped = keep_grounds(dump_grounds) if is_paged else b""
+    grounds = Grounds.load(BytesSource(dumped)) if dumped else None
     return pipeline.build(reading, wanted, labeller, render, pictures=pictures, grounds=grounds)
 
 

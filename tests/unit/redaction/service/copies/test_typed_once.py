@@ -7,17 +7,23 @@ import pytest
 from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageFont
 
 from services.redaction.cache import Cache
+from services.redaction.domain.papers.publications import UNNAMED
 from services.redaction.domain.records import EditionState
 from services.redaction.editions.pages.painted import line_cache
-from services.redaction.engine.proving import shown_pages
+from services.redaction.engine.proving import grounds, shown_pages
+from services.redaction.handlers.building.draft_copies import DraftCopy, Drafter, make_cache
 from services.redaction.imaging.pixels import grown, opened
 from services.redaction.proof.pages.evidence import Changes
 from services.redaction.proof.pages.pixel_check import ExpectedPage
 from services.redaction.proof.pages.written_check import WrittenCheck
 from services.redaction.web import desk
+from shared.domain.copies.audience import Audience
 from shared.pdf.fonts import FONT_FILES
+from shared.ports.source import BytesSource
+from shared.ports.vault import Actor
+from shared.reader.released import released_picture
 from tests.builders.editions.printed import engine
-from tests.builders.files import pdf_form
+from tests.builders.files import pdf_form, pdf_text
 from tests.builders.redaction.copies import open_certificate
 from tests.builders.redaction.site import OFFICER, ask, make_site
 
@@ -115,3 +121,23 @@ def test_masks_grow_and_open_as_by_a_box_filter():
         mask, reach = Image.frombytes("L", size, points), tuple(rng.choices([0, 1, 2, 7, 60], k=2))
         worn = ImageChops.invert(blur(ImageChops.invert(mask), reach))
         assert (grown(mask, reach), opened(mask, reach)) == (blur(mask, reach), blur(worn, reach))
+
+
+def test_a_drafts_typed_pages_are_drawn_together_and_once_for_all_recipients(site, monkeypatch):
+    """Each still has its own words, and the picture of the page that leaves."""
+    site.accept("doc-1", pdf_text([[f"Amelia came to visit number {n}."] for n in range(1, 13)]))
+    [item] = site.items("doc-1")
+    drawn = _watch(monkeypatch, grounds, "draw_grounds")
+    drafter = Drafter(
+        site.units, site.vault, site.sandbox, UNNAMED, Actor(OFFICER, "review"), make_cache()
+    )
+    for audience in ("PUBLIC", "REVIEWER"):
+        draft = DraftCopy(item, Audience.parse(audience), drafter)
+        assert all(f"number {n}." in draft.read_page(n).text for n in range(1, 13))
+    assert len(drawn) == 2
+
+    site.through("doc-1")
+    [edition] = site.editions("doc-1", EditionState.PROVED)
+    for number in (2, 12):
+        left = released_picture(site.sandbox, BytesSource(site.opened(edition)), number)
+        assert draft.draw_page(number) == left
