@@ -169,7 +169,7 @@ def _list_showing(
     with units() as uow:
         entries = [entry.label for entry in register.entries]
         loaded = recall_case_terms(case, entries, uow, by.vault)
-    documents = set()
+    documents: set[str] = set()
     for row in loaded.rows:
         if row.id != change["row"] or row.category not in PEOPLE:
             continue
