@@ -211,11 +211,13 @@ def in_use(labeller: Labeller, label: str) -> str:
 def list_chosen_labels(labeller: Labeller) -> list[tuple[str, str]]:
     """Return the key and label of each form that an officer relabelled, joined or parted."""
     successors = {label for key, label in labeller.assigned.items() if key.startswith(">|")}
-    return [
-        (key.partition("|")[2], label)
-        for key, label in labeller.assigned.items()
-        if key.startswith("=") or (label in successors and key.startswith(("@|", "?|")))
-    ]
+    chosen = []
+    for key, label in labeller.assigned.items():
+        is_parted = key.startswith("=")
+        is_joined_or_relabelled = label in successors and key.startswith(("@|", "?|"))
+        if is_parted or is_joined_or_relabelled:
+            chosen.append((key.partition("|")[2], label))
+    return chosen
 
 
 def part(labeller: Labeller, label: str, forms: Iterable[str], base: str) -> str:

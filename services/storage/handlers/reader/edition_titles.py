@@ -37,13 +37,15 @@ def copy_entry(case: str, edition_object: str, vault: Vault) -> CopiedEntry:
 
 def open_titles(view: ReleaseView, vault: Vault) -> dict[str, str]:
     """By edition, the titles of a release's files. They are for its recipient alone."""
-    sealed = {one.id: one.sealed_title for one in _list_editions(view) if one.sealed_title}
+    editions = _list_editions(view)
+    sealed = {edition.id: edition.sealed_title for edition in editions if edition.sealed_title}
     return _open_all(view.release.case, _PURPOSE, sealed, vault)
 
 
 def open_order(view: ReleaseView, vault: Vault) -> dict[str, str]:
     """By edition, the ``ContentsEntry.order`` of those of a release's files that have one."""
-    sealed = {one.id: one.sealed_order for one in _list_editions(view) if one.sealed_order}
+    editions = _list_editions(view)
+    sealed = {edition.id: edition.sealed_order for edition in editions if edition.sealed_order}
     return _open_all(view.release.case, _ORDER, sealed, vault)
 
 
